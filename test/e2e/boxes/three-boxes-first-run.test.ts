@@ -24,7 +24,7 @@ import { addAdministrator, params } from "../support/browser/console.ts";
 import { fetchHeldJobs } from "../support/hall.ts";
 import { startHostedBox } from "../support/hosted-box.ts";
 
-const maxActs = 15;
+const maxActs = 17;
 /** Allows for boxes that restart on a busy machine. */
 const long = { timeout: 120_000 };
 

@@ -33,7 +33,7 @@ test("the settings page searches, validates and saves settings, which apply afte
   await page.reload({ waitUntil: "networkidle" });
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
   await page
-    .getByText(/^Valeur attendue\s: une durée de 1\sh à 365\sj, avec son unité\. Par exemple\s: 24\sh/)
+    .getByText(/^Valeur attendue\s: une durée de 1\sh à 365\sj, avec son unité\. Par exemple\s: 7\sj/)
     .waitFor();
   await picture("admin-settings-refused");
   await accessible();

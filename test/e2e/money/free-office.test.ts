@@ -248,7 +248,7 @@ test(`an American office of 80 is set up in at most ${maxActs} acts, and reads n
   assert.equal(printer.paper.length, 2);
 
   await page.reload();
-  await page.getByText("Pages", { exact: true }).waitFor();
+  await page.getByText("Pages printed", { exact: true }).waitFor();
   await show(admin, "home");
   await page.keyboard.press("Control+k");
   await page.getByRole("option").first().waitFor();

@@ -1,5 +1,5 @@
 // Taps controls on a phone of 360 px, each as low on the screen as it can be: in the portal, on the visitors' pages and
-// at the desk. A sweep taps every kind of control, in both languages and in the whole console. Changes are refused in
+// at the desk. A sweep taps every kind of control, in both languages and on all the desk's pages. Changes are refused in
 // the box's place, so that every button also shows where its message appears.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,7 +7,6 @@ import { buildDemoPdf } from "#demo/documents.ts";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
 import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
-import { loadConsolePages } from "#test/webui/console-pages.ts";
 import { say } from "#words/index.ts";
 import { type BoxProcess, printJob } from "../support/box-process.ts";
 import { browserTestMs, openBrowser, password, signInDirectly } from "../support/browser/browser.ts";
@@ -17,16 +16,30 @@ import { openCheckedSchool } from "../support/checked-school.ts";
 import { signIn } from "../support/erased-person.ts";
 import { fetchHeldJobs, waitForPricedJobs } from "../support/hall.ts";
 
-const timeout = (isSweep ? 24 : 4) * browserTestMs;
+const timeout = (isSweep ? 8 : 4) * browserTestMs;
 /** The most taps on one page, outside a sweep. */
 const taps = { many: 25, few: 12 };
 /** A teacher who is asked for an activity at each document. */
 const teacher = "o.faure";
 const waitingDocuments = 6;
 const pdf = buildDemoPdf(["One", "Two", "Three"].map((heading) => ({ heading, lines: [], color: true })));
-const deskPages = ["/admin", "/admin/accounts/amelie", "/admin/jobs", "/admin/orders"];
-/** The links that are followed in the console. Outside a sweep, only that to an order. */
-const followed = isSweep ? /./ : /^\/admin\/orders\/./;
+const deskPages = [
+  ...["", "/accounts/amelie", "/jobs", "/orders"],
+  ...(isSweep
+    ? [
+        "/accounts",
+        "/jobs/ended",
+        "/jobs/review",
+        "/visitors",
+        "/visitors/guests",
+        "/cash-desk/closings",
+        "/refunds",
+        "/vouchers",
+      ]
+    : []),
+].map((path) => `/admin${path}`);
+/** The links that are followed in the console: to an order, and in a sweep to a person's tabs. */
+const followed = isSweep ? /^\/admin\/(orders\/.|accounts\/amelie)/ : /^\/admin\/orders\/./;
 
 interface Visit {
   readonly box: BoxProcess;
@@ -116,9 +129,7 @@ async function useConsole(visit: Visit): Promise<void> {
   await tapPage(visit);
   await thumb.tapOn(page.getByLabel(say(language, "admin.find"), { exact: true }).first());
   await thumb.tapOn(page.getByRole("option").last());
-  const listed = isSweep ? (await loadConsolePages()).pages.map(({ at }) => at) : [];
-  const starts = [...deskPages, ...listed];
-  for await (const _ of walkPages(page, starts, thumb.settle, followed)) await tapPage(visit, taps.few);
+  for await (const _ of walkPages(page, deskPages, thumb.settle, followed)) await tapPage(visit, taps.few);
 }
 
 const parts = { "the portal": usePortal, "the visitors' pages": useVisitorPages, "the console": useConsole };

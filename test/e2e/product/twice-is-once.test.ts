@@ -19,6 +19,8 @@ import { openCheckedSchool } from "../support/checked-school.ts";
 const skip = needs("chromium-headless-shell") || leaveForRest();
 const timeout = (isSweep ? 24 : 3) * browserTestMs;
 const deskPages = ["/admin/jobs", "/admin/cash-desk", "/admin/school-year"];
+/** Its hundreds of buttons only unfold texts. */
+const apiReference = "/admin/api";
 /** These change nothing. */
 const skipped = (["table.columns", "table.csv", "page.cancel"] as const).map((key) => say("en", key));
 
@@ -53,6 +55,7 @@ async function hurry(
   let left = followsLinks ? Number.POSITIVE_INFINITY : starts.length;
   for await (const address of walkPages(page, starts, hand.settle)) {
     await page.locator("main").waitFor();
+    if (address === apiReference) continue;
     // A page may go on waiting for something that the hand refuses, such as a search of the network.
     await page.waitForFunction(isSettled, undefined, { timeout: 10_000 }).catch(() => undefined);
     await hand.settle();

@@ -161,7 +161,7 @@ test(
     await turnTo(/Attend l'accord/);
     await check("awaited", /Attend l'accord de Mme Martin/);
     const desk = await openConsole(t, box, {}, "/admin/jobs");
-    await desk.page.getByText("Attend l'accord de Mme Martin").waitFor();
+    await desk.page.getByRole("cell", { name: "accord attendu" }).waitFor();
     await desk.page.screenshot({ path: join(screenshotFolder, "frame-awaited-console.png") });
     assert.deepEqual(problems, []);
   },

@@ -58,9 +58,17 @@ export function RefundRequestsPage() {
 function TransfersSwitch() {
   const { say } = useWords();
   const { data } = useApi("GET /api/v1/transfers");
-  const { mutate } = useApiAction("PUT /api/v1/transfers", (open: boolean) => ({ body: { open } }));
+  const { mutate, error } = useApiAction("PUT /api/v1/transfers", (open: boolean) => ({ body: { open } }));
   return (
-    <SwitchField label={say("transfers.open")} value={data?.open ?? false} disabled={!data} change={mutate} />
+    <>
+      <SwitchField
+        label={say("transfers.open")}
+        value={data?.open ?? false}
+        disabled={!data}
+        change={mutate}
+      />
+      <ProblemNotice error={error} />
+    </>
   );
 }
 

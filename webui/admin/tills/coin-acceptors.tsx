@@ -6,6 +6,7 @@ import { useState } from "react";
 import type { TillView } from "#features/tills/routes.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
 import { CountForm } from "./count.tsx";
@@ -18,41 +19,44 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
   if (tills.length === 0) return undefined;
   return (
     <Section title={say("coins.acceptors")}>
-      {tills.map((till) => (
-        <Stack key={till.name} gap={4}>
-          <Group justify="space-between">
-            <Text size="sm">
-              {[till.title, say("till.holds", { amount: money(till.held.cash) })].join(" · ")}
-            </Text>
-            <Button
-              size="xs"
-              variant="default"
-              disabled={!till.here}
-              onClick={() => setSelectedName(till.name)}
-            >
-              {say("coins.count")}
-            </Button>
-          </Group>
-          {till.boxRemoved && <MoveTill till={till} />}
-          {!till.here && !till.boxRemoved && (
-            <Text size="xs" c="dimmed">
-              {say("coins.elsewhere", { box: till.box })}
-            </Text>
-          )}
-          {till.unclaimed.map(({ at, amount, coins }, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: two may be of one moment
-            <Hint key={i}>
-              {[
-                moment(at),
-                coins === undefined
-                  ? say(amount === undefined ? "coins.unclaimed.some" : "coins.unclaimed.cashless")
-                  : say("coins.unclaimed", { n: coins }),
-                ...(amount === undefined ? [] : [money(amount)]),
-              ].join(" · ")}
-            </Hint>
-          ))}
-        </Stack>
-      ))}
+      <SteadyRows>
+        {" "}
+        {tills.map((till) => (
+          <Stack key={till.name} gap={4}>
+            <Group justify="space-between">
+              <Text size="sm">
+                {[till.title, say("till.holds", { amount: money(till.held.cash) })].join(" · ")}
+              </Text>
+              <Button
+                size="xs"
+                variant="default"
+                disabled={!till.here}
+                onClick={() => setSelectedName(till.name)}
+              >
+                {say("coins.count")}
+              </Button>
+            </Group>
+            {till.boxRemoved && <MoveTill till={till} />}
+            {!till.here && !till.boxRemoved && (
+              <Text size="xs" c="dimmed">
+                {say("coins.elsewhere", { box: till.box })}
+              </Text>
+            )}
+            {till.unclaimed.map(({ at, amount, coins }, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: two may be of one moment
+              <Hint key={i}>
+                {[
+                  moment(at),
+                  coins === undefined
+                    ? say(amount === undefined ? "coins.unclaimed.some" : "coins.unclaimed.cashless")
+                    : say("coins.unclaimed", { n: coins }),
+                  ...(amount === undefined ? [] : [money(amount)]),
+                ].join(" · ")}
+              </Hint>
+            ))}
+          </Stack>
+        ))}
+      </SteadyRows>
       <Aside title={say("coins.count")} close={() => setSelectedName(undefined)}>
         {selectedTill && (
           <CountForm key={selectedTill.name} till={selectedTill} close={() => setSelectedName(undefined)} />

@@ -12,6 +12,7 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { MoneyInput } from "#shared/forms/money-input.tsx";
 import { SelectField } from "#shared/forms/select-field.tsx";
 import { useWords } from "#shared/languages/words.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { suggestUnusedName } from "#words/index.ts";
 import { Aside } from "../parts/frame/drawer.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -77,27 +78,34 @@ export function TillList({
         </Allowed>
       }
     >
-      {tills.map((till) => (
-        <Group key={till.name} justify="space-between">
-          <Text size="sm">
-            {[
-              till.title,
-              ...(till.here ? [] : [till.box]),
-              ...(isAtDesk
-                ? []
-                : [say("till.holds", { amount: money(till.held.cash + till.held.cheque + till.held.card) })]),
-            ].join(" · ")}
-          </Text>
-          <Allowed to="local.change">
-            {!till.shared && (
-              <Button size="xs" variant="default" onClick={() => setSelected(till)}>
-                {say("till.change")}
-              </Button>
-            )}
-          </Allowed>
-          {till.boxRemoved && <MoveTill till={till} />}
-        </Group>
-      ))}
+      <SteadyRows>
+        {" "}
+        {tills.map((till) => (
+          <Group key={till.name} justify="space-between">
+            <Text size="sm">
+              {[
+                till.title,
+                ...(till.here ? [] : [till.box]),
+                ...(isAtDesk
+                  ? []
+                  : [
+                      say("till.holds", {
+                        amount: money(till.held.cash + till.held.cheque + till.held.card),
+                      }),
+                    ]),
+              ].join(" · ")}
+            </Text>
+            <Allowed to="local.change">
+              {!till.shared && (
+                <Button size="xs" variant="default" onClick={() => setSelected(till)}>
+                  {say("till.change")}
+                </Button>
+              )}
+            </Allowed>
+            {till.boxRemoved && <MoveTill till={till} />}
+          </Group>
+        ))}
+      </SteadyRows>
       <Aside
         title={say(selected === "new" ? "till.add" : "till.change")}
         close={() => setSelected(undefined)}

@@ -8,6 +8,7 @@ import { useFields } from "#shared/forms/fields.ts";
 import { Form, SearchField, SubmitButton } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, PendingPage, ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { useApi } from "#shared/queries.ts";
 import { printerFunctions } from "#words/choices.ts";
 import { containsText, foldForSearch } from "#words/index.ts";
@@ -130,7 +131,7 @@ export function RightsTable(scope: PrinterSelection) {
               ))}
             </Table.Tr>
           </Table.Thead>
-          <Table.Tbody>
+          <SteadyRows as="tbody">
             {found.slice(0, maxRows).map((row) => {
               const title = row.title ?? say("right.everybody");
               return (
@@ -149,7 +150,7 @@ export function RightsTable(scope: PrinterSelection) {
                 </Table.Tr>
               );
             })}
-          </Table.Tbody>
+          </SteadyRows>
         </Table>
       </Table.ScrollContainer>
       {found.length === 0 && <Text size="sm">{say("table.none")}</Text>}

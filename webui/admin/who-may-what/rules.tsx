@@ -10,6 +10,7 @@ import { SwitchField } from "#shared/forms/choices.tsx";
 import { SearchField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, LoadError, ProblemNotice, StatusBadge } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { nameActor } from "#words/actors.ts";
@@ -21,6 +22,7 @@ import { JobFieldsSection } from "./job-fields.tsx";
 import { RuleDrawer } from "./rule-drawer.tsx";
 import { RuleModels } from "./rule-models.tsx";
 import { describeRule, describeRuleAction, type Rule } from "./rule-words.ts";
+import classes from "./rules.module.css";
 import { useRuleWords } from "./use-rule-words.ts";
 
 /** A search field appears above this number of rules. */
@@ -64,7 +66,7 @@ export function RulesPage() {
         <SearchField mb="md" maw={420} value={filter} change={setFilter} />
       )}
       {rules.length > 0 && found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
-      <Stack gap="sm" component="ol" p={0} m={0} mb="lg" style={{ listStyle: "none" }}>
+      <SteadyRows as="ol" className={classes.rules}>
         {found.map((rule, index) => (
           <li key={rule.id}>
             <RuleCard
@@ -84,7 +86,7 @@ export function RulesPage() {
             />
           </li>
         ))}
-      </Stack>
+      </SteadyRows>
       <ProblemNotice error={saveRules.error ?? restore.error} />
       <Allowed to="settings.change">
         <JobFieldsSection />

@@ -14,10 +14,10 @@ import type { Hold } from "./row-hold.ts";
 /** The portal's first view has no room for this code. Until it has come, rows move as in any list. */
 let holding: typeof import("./row-hold.ts") | undefined;
 
-const gaps = { div: "div", tbody: "tr", ul: "li" } as const;
+const gaps = { div: "div", tbody: "tr", ul: "li", ol: "li" } as const;
 
 interface Props extends HTMLAttributes<HTMLElement> {
-  /** A `div` has no box of its own, so that its parent lays out the rows. */
+  /** A `div` has no box of its own, so that its parent lays out the rows. An `ol` shows a new order at once. */
   readonly as?: keyof typeof gaps;
   /** The rows. Each has a key, and renders exactly one element. */
   readonly children: ReactNode;
@@ -27,7 +27,10 @@ export function SteadyRows({ as: List = "div", children, ...props }: Props) {
   const [hold, setHold] = useState<Hold & { readonly keys: readonly ReactElement["key"][] }>();
   const unplaced = new Map((Children.toArray(children) as ReactElement[]).map((row) => [row.key, row]));
   // Without any of the held rows, this is another list.
-  if (hold && !hold.keys.some((key) => unplaced.has(key))) setHold(undefined);
+  const kept = hold?.keys.filter((key) => unplaced.has(key)) ?? [];
+  const isReordered =
+    List === "ol" && `${kept}` !== `${[...unplaced.keys()].filter((key) => kept.includes(key))}`;
+  if (hold && (kept.length === 0 || isReordered)) setHold(undefined);
   const Gap = gaps[List];
   const placed = (hold?.keys ?? []).map((key) => {
     const row = unplaced.get(key);

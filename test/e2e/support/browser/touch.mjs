@@ -223,7 +223,10 @@ function listMoveFaults() {
     const wouldShow = top - shift > topBar && bottom - shift < before.bottom;
     return !couldHold || !wouldShow || focused.matches("[aria-invalid=true]");
   };
-  if (listShown(messages).some((each) => !old.includes(each) && needsRoom(each))) return [];
+  const added = listShown(messages).filter((each) => !old.includes(each));
+  if (added.some(needsRoom)) return [];
+  // A button that adds rows, such as "Show more", gives its place to them.
+  if (anchor.matches("button") && shift > 0 && added.length === 0) return [];
   if (isBeside) return ["it moves sideways"];
   return Math.abs(shift) > slack ? [`it moves by ${shift} px`] : [];
 }
@@ -257,11 +260,12 @@ export function judge(wasRefused) {
 /** Scrolls the focused field above the keyboard, as a phone does. */
 export const revealFocus = () => document.activeElement.scrollIntoView({ block: "nearest" });
 
-/** Names the outermost elements that stick out of the screen. */
+/** Names the outermost elements that stick out of the screen. A bar of tabs only follows the page's width. */
 function listTooWide(when) {
   if (pageWidth() <= screen.width) return [];
   const sticksOut = (each) =>
     boxOf(each).right > screen.width + 1 &&
+    !each.closest("nav") &&
     listAncestors(each).every((parent) => getComputedStyle(parent).overflowX === "visible");
   const found = listShown("#root *").filter((each) => sticksOut(each) && !sticksOut(each.parentElement));
   // If no box sticks out, a text overflows its box.

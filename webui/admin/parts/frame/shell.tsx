@@ -73,7 +73,6 @@ function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => voi
   const { leave, failure } = useSignOut(signOut);
   return (
     <div className={classes.foot}>
-      {failure}
       {/* The portal is a separate app, which the router does not know. */}
       <Anchor href="/" size="sm" className={classes.portal}>
         {say("admin.portal")}
@@ -93,6 +92,7 @@ function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => voi
           </ActionIcon>
         </Tooltip>
       </div>
+      {failure}
       <div className={classes.brand}>
         <b>
           <Logo size={20} />
