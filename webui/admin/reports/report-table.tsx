@@ -10,6 +10,7 @@ import type { ReportView } from "#features/reports/routes/reports.ts";
 import { useWords, type Words } from "#shared/languages/words.tsx";
 import { Bar } from "#shared/layout/bar.tsx";
 import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { dateFormat } from "#words/format.ts";
 import { localeOf } from "#words/languages.ts";
 import { formatCents, formatShare } from "#words/money/costs.ts";
@@ -136,7 +137,7 @@ export function ReportTable({ report, query, view, firstHead }: ReportTableProps
           sorted={view && main}
           hasBar={hasBar}
         />
-        <tbody>{shownRows.map(renderRow)}</tbody>
+        <SteadyRows as="tbody">{shownRows.map(renderRow)}</SteadyRows>
         <tfoot>{renderRow(total)}</tfoot>
       </Table>
       {shownRows.length < rows.length && (

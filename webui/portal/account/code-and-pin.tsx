@@ -29,7 +29,7 @@ function CodeGenerator({ me }: { readonly me: MeView }) {
   const draw = useApiAction("POST /api/v1/me/code", {}, { refetch: "awaited" });
   return (
     <Stack gap="xs">
-      <Group justify="space-between" wrap="nowrap">
+      <Group justify="space-between" className="gives-way">
         <div>
           <Text fw={500} size="sm">
             {say("portal.mine.code")}

@@ -112,7 +112,8 @@ export const chooseRow = (n) => {
     );
   });
   const row = rows[n];
-  if (!row) return undefined;
+  // The pointer cannot reach a list below an open drawer.
+  if (!row || document.querySelector("[aria-modal=true]")) return undefined;
   row.scrollIntoView({ block: "center" });
   globalThis.twice = { row, above: row.previousElementSibling };
   return { text: row.textContent, textAbove: row.previousElementSibling.textContent };

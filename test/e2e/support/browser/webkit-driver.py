@@ -21,6 +21,8 @@ view.loadFinished.connect(lambda _: loads.append("finished"))
 
 
 def click(selector):
+    # A new page ignores touches for a moment, such as the second of a double tap.
+    QTest.qWait(800)
     element = frame.findFirstElement(selector)
     if element.isNull():
         sys.exit(f"no {selector} in: {frame.toPlainText()}")

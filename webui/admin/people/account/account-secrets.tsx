@@ -101,12 +101,6 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
       format={() => state}
       shown={slipEnd === undefined ? undefined : <UnusedSlip user={user} endsAt={slipEnd} />}
       version={user.version}
-      isValid={(secret) =>
-        secret.length >=
-        (kind === "password"
-          ? newPasswordProps.minLength
-          : minLengthOf("PUT /api/v1/users/{login}/code", "code"))
-      }
       save={async (secret) => {
         await saveSecret(user.login, kind, secret);
         showToast({ sentence: say("page.saved") });
@@ -118,6 +112,8 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
             label={say("portal.mine.password.new")}
             value={secret}
             change={change}
+            aria-required
+            minLength={newPasswordProps.minLength}
             maxLength={newPasswordProps.maxLength}
             visibilityToggleButtonProps={{ tabIndex: 0 }}
           />
@@ -127,6 +123,8 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
             value={secret}
             change={(text) => change(text.replaceAll(/\D/g, ""))}
             inputMode="numeric"
+            aria-required
+            minLength={minLengthOf("PUT /api/v1/users/{login}/code", "code")}
             maxLength={maxLengthOf("PUT /api/v1/users/{login}/code", "code")}
           />
         )
