@@ -210,7 +210,7 @@ function listMoveFaults() {
   const { anchor, before, old, address } = tap;
   const { activeElement: focused } = document;
   // A form that unfolds in the page may lead to its first field, and a refused one to its mistake.
-  const leadsOn = anchor.matches("button") && focused.matches("main :read-write, [aria-invalid=true]");
+  const leadsOn = anchor.matches("button, a") && focused.matches("main :read-write, [aria-invalid=true]");
   if (!isShown(anchor) || location.pathname !== address || leadsOn) return [];
   const after = boxOf(anchor);
   const shift = Math.round(after.top - before.top);

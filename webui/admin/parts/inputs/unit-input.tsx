@@ -21,6 +21,14 @@ interface FieldState {
   readonly description?: string;
 }
 
+/** A hint that comes while somebody types would push the field down. */
+const hintBelow: NonNullable<AutocompleteProps["inputWrapperOrder"]> = [
+  "label",
+  "input",
+  "description",
+  "error",
+];
+
 interface UnitInputProps extends FieldState, Bound<string> {
   readonly kind: Exclude<UnitKind, "group">;
 }
@@ -43,7 +51,7 @@ export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
       limit={50}
       maxLength={maxLengthOf("PUT /api/v1/departments/{name}", "name")}
       autoComplete="off"
-      {...(isNew(value) ? { description: newHint } : {})}
+      {...(isNew(value) ? { description: newHint, inputWrapperOrder: hintBelow } : {})}
       {...state}
     />
   );
@@ -142,6 +150,7 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
         clearable
         clearButtonProps={{ "aria-label": say("admin.clear") }}
         {...defined({ description: hint })}
+        inputWrapperOrder={hintBelow}
         {...state}
       />
       <ProblemNotice error={classes.error} />
