@@ -12,9 +12,15 @@ const documentMs = scaleDeadline(900_000);
 /** The box signs its own certificate, which `encrypted-printing.ts` verifies. */
 const connection = { agent: false, rejectUnauthorized: false };
 
+interface Credentials {
+  readonly login: string;
+  readonly password: string;
+}
+
 export class RemoteBox {
   readonly #origin: string;
   #cookie = "";
+  #credentials: Credentials | undefined;
   #csrf = "";
 
   constructor(port: number) {
@@ -56,6 +62,7 @@ export class RemoteBox {
     route: string,
     body?: unknown,
     headers: Record<string, string> = {},
+    isRetry = false,
   ): Promise<Answer> {
     const [method = "GET", path = ""] = route.split(" ");
     const isFile = body instanceof Uint8Array;
@@ -80,7 +87,16 @@ export class RemoteBox {
     });
     const { statusCode = 0 } = answer;
     const text = await readText(answer);
+    // On a slow host, an update outlasts the time for which a sign-in counts as recent.
+    if (text.includes('"proof-needed"') && this.#credentials && !isRetry) {
+      await this.sendRequest("POST /api/v1/session", this.#credentials);
+      return this.sendRequest(route, body, headers, true);
+    }
     if (statusCode >= 300) throw new Error(`${route}: ${statusCode} ${text.slice(0, 500)}`);
+    if (/^POST \/api\/v1\/(session|setup)$/.test(route)) {
+      const { login, password } = body as Credentials;
+      this.#credentials = { login, password };
+    }
     const cookies = (answer.headers["set-cookie"] ?? []).map((each) => each.split(";")[0] ?? "");
     if (cookies.length > 0) this.#cookie = cookies.join("; ");
     const parsed = JSON.parse(text) as { csrf?: string };
