@@ -5,6 +5,7 @@ import { useState } from "react";
 import type { SiteDevice, SiteTerminal } from "#features/terminals/routes/site-devices.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { Hint, StatusBadge } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { nameDevice } from "#words/printing/device-names.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { Section } from "../parts/frame/section.tsx";
@@ -31,9 +32,12 @@ export function TerminalDevices({ terminal }: Props) {
     <Section title={say("admin.terminal.devices")}>
       <TerminalBox terminal={terminal} />
       {terminal.devices.length === 0 && <Text>{say("admin.terminal.devices.none")}</Text>}
-      {terminal.devices.map((device) => (
-        <DeviceRecord key={`${device.box} ${device.name}`} terminal={terminal} device={device} />
-      ))}
+      <SteadyRows>
+        {" "}
+        {terminal.devices.map((device) => (
+          <DeviceRecord key={`${device.box} ${device.name}`} terminal={terminal} device={device} />
+        ))}
+      </SteadyRows>
       <AtMainBox act={act}>
         <Allowed to="money.shown">
           <AddPaymentDevice terminal={terminal} />

@@ -29,21 +29,28 @@ export function PrinterRules({ printer }: { readonly printer: string }) {
     <Stack>
       {!seesAll && <Text c="dimmed">{say("rule.hint.own")}</Text>}
       {seesAll && applicable.length === 0 && <Text c="dimmed">{say("printer.rules.none")}</Text>}
-      {applicable.map((rule) => {
-        const sentence = describeRule(words, rule);
-        return (
-          <Group key={rule.id} justify="space-between" wrap="nowrap">
-            <PageLink href={`/admin/rules?open=${encodeURIComponent(rule.id)}`} c="inherit" className="wraps">
-              {rule.title ?? sentence}
-            </PageLink>
-            <Switch
-              aria-label={say("rule.on", { name: rule.title ?? sentence })}
-              checked={!rule.off}
-              onChange={() => toggleRule(rule)}
-            />
-          </Group>
-        );
-      })}
+      <SteadyRows>
+        {" "}
+        {applicable.map((rule) => {
+          const sentence = describeRule(words, rule);
+          return (
+            <Group key={rule.id} justify="space-between" wrap="nowrap">
+              <PageLink
+                href={`/admin/rules?open=${encodeURIComponent(rule.id)}`}
+                c="inherit"
+                className="wraps"
+              >
+                {rule.title ?? sentence}
+              </PageLink>
+              <Switch
+                aria-label={say("rule.on", { name: rule.title ?? sentence })}
+                checked={!rule.off}
+                onChange={() => toggleRule(rule)}
+              />
+            </Group>
+          );
+        })}
+      </SteadyRows>
       <ProblemNotice error={error} />
       <PageLink href="/admin/rules?add=1">{say("rule.add")}</PageLink>
     </Stack>

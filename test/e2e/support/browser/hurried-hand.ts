@@ -21,7 +21,7 @@ const isReading = (request: Request): boolean =>
 /** The box gets only the changes that concern its own records, and that lock nobody out. It searches no network. */
 const everydayChange =
   /^\w+ \/api\/v1\/(me\/(jobs|documents|messages|delegations|cards|transfers|orders|addresses)|jobs|orders|tills|vouchers|gifts|guests|budgets|quotas|groups|departments|activities|imports|school-year|visits|users$|users\/[^/]+\/(top-ups|grants|cards))/;
-const networkReading = /\/discovery\/|\/ways-in$/;
+const networkReading = /\/discovery\/|\/(ways-in|card-readings)$/;
 
 /** Longer than a page takes between two refetches, and before it takes its answers for stale. */
 const refetchPauseMs = 900;
