@@ -2,6 +2,7 @@
 import { Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
 import { useApiAction } from "#shared/actions.ts";
 import { ProblemNotice } from "#shared/layout/states.tsx";
+import { SteadyRows } from "#shared/layout/steady-rows.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { useApi } from "#shared/queries.ts";
 import { usePermissions } from "../parts/permissions.tsx";

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { User } from "#domain/people/user.ts";
-import { refuse } from "#domain/refusal.ts";
 import { runQuoinInProcess } from "#test/daemon/cli/quoin.ts";
 import {
   requestApi,
@@ -21,7 +20,9 @@ const userOf = ({ box }: ServedBox, login: string): User["id"] =>
 function holdBlockedJob(it: ServedBox) {
   const user = userOf(it, "ben");
   setQuota(it.box.world, { kind: "user", name: user }, { pages: 1 });
-  return it.box.hold("Essay", user, { sender: { user, named: "ben", strength: "named" } });
+  return it.box.hold("Essay", user, {
+    sender: { user, named: "ben", address: "10.0.0.7", strength: "named" },
+  });
 }
 
 const quotaAndCredit = /quota.*€0\.10/;
@@ -39,7 +40,7 @@ test("the owner's message names every obstacle, which a sender with a mere name 
   const ben = await signInBrowser(it, "ben");
   const { id: job, title } = holdBlockedJob(it);
   await must(ben, "PUT /me/notices", { event: "refused", notice: "info" });
-  const refusal = refuse("quota-reached");
+  const [refusal = assert.fail()] = it.box.deps.accounting.query({ name: "job-obstacles", job });
   it.box.world.must({ name: "tell-refusal", by: byBox, user: userOf(it, "ben"), job, title, refusal });
   const { messages } = (await requestApi(ben, "GET", "/api/v1/me/messages")).json;
   assert.match(messages[0].sentence, quotaAndCredit);
