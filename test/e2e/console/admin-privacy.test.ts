@@ -48,7 +48,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
     page.getByRole("link", { name: "Télécharger ses données" }).click(),
   ]);
   assert.equal(file.suggestedFilename(), "amelie.html");
-  assert.match(await readDownloadText(file), /Données personnelles d'Amélie|Personal data of Amélie/);
+  assert.match(await readDownloadText(file), /Données personnelles d&#39;Amélie|Personal data of Amélie/);
   await page.getByRole("button", { name: "Effacer cette personne" }).click();
   await waitForAmount(page.getByText("Remboursez d'abord les 5,00 € restants."));
   const paidOut = { amount: money(-(await fetchUser(box)).balance), reason: "remboursé" };

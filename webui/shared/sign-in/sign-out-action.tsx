@@ -8,5 +8,8 @@ import { ErrorAlert } from "../layout/states.tsx";
 export function useSignOut(signOut: () => Promise<void>): { leave: () => void; failure: ReactNode } {
   const { say } = useWords();
   const { mutate, isError } = useAction(signOut, { refetch: false, retries: false });
-  return { leave: () => mutate(), failure: isError && <ErrorAlert>{say("portal.leave.failed")}</ErrorAlert> };
+  return {
+    leave: () => mutate(),
+    failure: isError && <ErrorAlert role="alert">{say("portal.leave.failed")}</ErrorAlert>,
+  };
 }

@@ -27,7 +27,7 @@ export const moving = {
     "Roles, payers, regular free credit and opening hours are not imported. Quotas start full.",
   "move.money.go": "Import prices and money",
   "move.out": "Move out",
-  "move.out.hint": "One ZIP file with your people, money, prices, rules and history. It isn't encrypted.",
+  "move.out.hint": "One ZIP file with your people, [[money, prices, ]]rules and history. It isn't encrypted.",
   "move.out.cards": "Card numbers can't be exported. Keep your own list of them.",
   "move.out.go": "Export everything",
   "detail.list-own-export":

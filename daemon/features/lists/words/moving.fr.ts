@@ -32,7 +32,7 @@ export const moving: Translation<typeof english> = {
   "move.money.go": "Importer les prix et l'argent",
   "move.out": "Emporter vos données",
   "move.out.hint":
-    "Un fichier ZIP avec les personnes, l'argent, les prix, les règles et l'historique. Il n'est pas chiffré.",
+    "Un fichier ZIP avec les personnes, [[l'argent, les prix, ]]les règles et l'historique. Il n'est pas chiffré.",
   "move.out.cards": "Les numéros de carte ne sont pas exportables. Gardez-en votre propre liste.",
   "move.out.go": "Tout exporter",
   "detail.list-own-export":
