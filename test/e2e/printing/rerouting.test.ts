@@ -32,7 +32,7 @@ test("a jammed printer's console page moves two jobs to another printer, and lis
   const tabs = page.getByRole("navigation", { name: "hall" });
   const drawer = page.getByRole("dialog");
   await tabs.getByRole("link", { name: /^En attente ?3$/ }).waitFor();
-  const row = page.getByRole("link", { name: "titre masqué" });
+  const row = page.getByRole("link", { name: "•••" });
   assert.equal(await row.getAttribute("href"), `?tab=waiting&open=${jobs[2]}`);
 
   await page.getByRole("button", { name: "Demander un dépannage" }).click();
@@ -59,7 +59,7 @@ test("a jammed printer's console page moves two jobs to another printer, and lis
   await drawer.getByRole("button", { name: "Fermer" }).click();
   await tabs.getByRole("link", { name: "Impressions" }).click();
   await waitForAmount(page.getByRole("cell", { name: "0,15" }));
-  assert.equal(await page.getByRole("link", { name: "Thesis" }).count(), 2);
+  for (const name of ["Thesis", "•••"]) assert.equal(await page.getByRole("link", { name }).count(), 1, name);
   await tabs.getByRole("link", { name: "Terminal" }).click();
   await page.getByRole("link", { name: "Modifier le terminal" }).waitFor();
 });

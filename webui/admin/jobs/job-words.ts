@@ -68,12 +68,12 @@ export const formatJobNumber = ({ number, box }: JobView): string =>
   box === undefined ? String(number) : `${number}@${box}`;
 
 /**
- * Returns a job's title, or a placeholder if there is none. The title is hidden while a job has no owner yet or is confidential,
+ * Returns a job's title, or a placeholder if there is none. The title is hidden while a job has no owner yet,
  * and is erased when a job is deleted.
  */
 export function formatJobTitle({ say }: Pick<Words, "say">, job: JobView): string {
   if (job.title !== "") return job.title;
   const phase = phaseOfView(job);
-  if (phase === "unowned" || job.confidential) return say("admin.job.hidden");
+  if (phase === "unowned") return say("admin.job.hidden");
   return say(phase === "canceled" ? "admin.job.title-gone" : "portal.untitled");
 }
