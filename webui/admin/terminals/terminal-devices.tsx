@@ -33,7 +33,6 @@ export function TerminalDevices({ terminal }: Props) {
       <TerminalBox terminal={terminal} />
       {terminal.devices.length === 0 && <Text>{say("admin.terminal.devices.none")}</Text>}
       <SteadyRows>
-        {" "}
         {terminal.devices.map((device) => (
           <DeviceRecord key={`${device.box} ${device.name}`} terminal={terminal} device={device} />
         ))}

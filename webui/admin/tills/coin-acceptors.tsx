@@ -20,7 +20,6 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
   return (
     <Section title={say("coins.acceptors")}>
       <SteadyRows>
-        {" "}
         {tills.map((till) => (
           <Stack key={till.name} gap={4}>
             <Group justify="space-between">

@@ -79,7 +79,6 @@ export function TillList({
       }
     >
       <SteadyRows>
-        {" "}
         {tills.map((till) => (
           <Group key={till.name} justify="space-between">
             <Text size="sm">

@@ -31,7 +31,6 @@ export function PrinterRules({ printer }: { readonly printer: string }) {
       {!seesAll && <Text c="dimmed">{say("rule.hint.own")}</Text>}
       {seesAll && applicable.length === 0 && <Text c="dimmed">{say("printer.rules.none")}</Text>}
       <SteadyRows>
-        {" "}
         {applicable.map((rule) => {
           const sentence = describeRule(words, rule);
           return (
