@@ -77,13 +77,13 @@ export function nameAuthor(
   return byNameOf(core, by, at).byName ?? (isPerson(by) ? by.name : nameActor(language, { by: by.name }));
 }
 
-/** On these routes, staff print somebody else's document. */
+/** Says who reads a route's refusals: staff if it prints somebody else's document, otherwise the owner. */
 export const readerOf = (route: Route): Reader =>
   "permission" in route && (route.permission === "jobs.release" || route.permission === "orders.handle")
     ? "staff"
     : "owner";
 
-/** Their sentences advise the person who pays. */
+/** Refusals whose usual message speaks to the payer, and so must be reworded for staff. */
 const ownersRefusals = [
   "account-closed",
   "account-suspended",

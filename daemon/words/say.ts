@@ -60,7 +60,10 @@ export function fill(
   });
 }
 
-/** French writes "d'Amélie". A login or an abbreviation keeps "de", and so does an H, which may be sounded. */
+/**
+ * Turns the French "de" into "d'" before a name that begins with a vowel, as in "d'Amélie". Logins, abbreviations
+ * and names in H keep "de", because their spelling does not say how they are spoken.
+ */
 const elide = (sentence: string, values: Readonly<Record<string, PlaceholderValue>>): string =>
   sentence.replace(/ de (?=\{(\w+))/g, (de, name: string) =>
     /^[AEIOUÉ][a-zé]/.test(`${values[name]}`) ? " d'" : de,

@@ -94,7 +94,7 @@ export class Locator {
   readonly count = async (): Promise<number> => this.#findAll().length;
   readonly allTextContents = async (): Promise<string[]> => this.#findAll().map((each) => each.textContent);
   readonly textContent = async (): Promise<string> => (await this.#waitForOne()).textContent;
-  /** jsdom has no layout, so this is not broken into lines. */
+  /** Returns the text without the line breaks that a browser would add, since jsdom has no layout. */
   readonly innerText = (): Promise<string> => this.textContent();
   readonly ariaSnapshot = async (): Promise<string> => readAllText(await this.#waitForOne());
   readonly inputValue = async (): Promise<unknown> => Reflect.get(await this.#waitForOne(), "value");

@@ -87,7 +87,7 @@ export class RemoteBox {
     });
     const { statusCode = 0 } = answer;
     const text = await readText(answer);
-    // On a slow host, an update outlasts the time for which a sign-in counts as recent.
+    // Sensitive changes need a recent sign-in. On a slow host it expires during an update, so sign in again.
     if (text.includes('"proof-needed"') && this.#credentials && !isRetry) {
       await this.sendRequest("POST /api/v1/session", this.#credentials);
       return this.sendRequest(route, body, headers, true);

@@ -29,8 +29,8 @@ export const programNames = [...trustedProgramNames, "kiosk", "anonymous"] as co
 const isAmong = (names: readonly string[], { kind, name, user }: Actor): boolean =>
   kind === "operator" && user === undefined && names.includes(name);
 
-/** A person whose login is a program's name is no program. */
 export const isPerson = (by: Actor): boolean => by.kind === "user" || by.user !== undefined;
+/** A person whose login is a program's name is no program. */
 export const isProgram = (by: Actor): boolean => isAmong(programNames, by);
 export const isTrustedProgram = (by: Actor): boolean => isAmong(trustedProgramNames, by);
 

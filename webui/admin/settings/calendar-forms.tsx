@@ -149,7 +149,7 @@ function ClosureFields({ value, change }: Bound<Period>) {
       {(["from", "to"] as const).map((end) => {
         const field = { label: say(`calendar.closure.${end}`), ...bind(end) };
         if (isYearly(value)) return <YearlyDayField key={end} {...field} />;
-        // A closure may have begun already.
+        // Only the last day must not be in the past, because a closure may have begun already.
         const DayField = end === "to" ? ComingDateField : TextField;
         return <DayField key={end} type="date" required withAsterisk={false} {...field} />;
       })}

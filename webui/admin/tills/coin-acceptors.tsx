@@ -42,7 +42,7 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
               </Text>
             )}
             {till.unclaimed.map(({ at, amount, coins }, i) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: two may be of one moment
+              // biome-ignore lint/suspicious/noArrayIndexKey: two entries may have the same time
               <Hint key={i}>
                 {[
                   moment(at),

@@ -171,7 +171,10 @@ export const jobView = z
       .enum(["whole", "part"])
       .exactOptional()
       .describe("In a list of ended jobs: how much was refunded."),
-    releasedByProgram: z.literal(true).exactOptional().describe("That name is a program's or an API key's."),
+    releasedByProgram: z
+      .literal(true)
+      .exactOptional()
+      .describe("True if `releasedBy` names a program or an API key."),
     deleting: optionalFlag.describe(
       "True if the job will be deleted in a few seconds, unless that is undone.",
     ),

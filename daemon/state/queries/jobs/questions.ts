@@ -92,7 +92,7 @@ function findObstacle(state: StateReader, job: Job): Refusal | undefined {
   return first;
 }
 
-/** A sender who gave a mere name must not learn its owner's credit. */
+/** `forSender` hides the obstacles from a sender who has not proved who they are, since they reveal the credit. */
 function listFewestObstacles(
   state: StateReader,
   job: Job | undefined,

@@ -21,7 +21,7 @@ interface FieldState {
   readonly description?: string;
 }
 
-/** A hint that comes while somebody types would push the field down. */
+/** Puts the hint below the field. Above it, a hint that appears during typing would push the field down. */
 const hintBelow: NonNullable<AutocompleteProps["inputWrapperOrder"]> = [
   "label",
   "input",
