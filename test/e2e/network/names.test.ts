@@ -44,7 +44,7 @@ test("people who made a change or a credit transfer are shown by name, unless er
   assert.deepEqual([topUp.by, topUp.byName], ["odile", "Odile Marchand"]);
   assert.deepEqual([transfer.reason, transfer.transferNames], ["odile → amelie", "Odile Marchand → Amélie"]);
   const { entries } = await boss("GET", "audit/changes?about=amelie");
-  assert.match(entries[0].sentence, /^Odile Marchand .* Amélie /);
+  assert.match(entries[0].sentence, /^Odile Marchand .*Amélie /);
   assert.deepEqual([entries[0].by, entries[0].about], ["odile", "amelie"]);
   for (const answer of await readAll(boss, more)) assert.match(answer, /Odile Marchand/);
 

@@ -11,7 +11,7 @@ import { needs } from "#test/setup/tools.ts";
 import { loadConsolePages } from "#test/webui/console-pages.ts";
 import { openBrowser, openWindow, password, signInDirectly } from "../support/browser/browser.ts";
 import { FormTrial } from "../support/browser/form-trial.ts";
-import { walkPages } from "../support/browser/page-walk.ts";
+import { apiReference, walkPages } from "../support/browser/page-walk.ts";
 import { openCheckedSchool } from "../support/checked-school.ts";
 
 const options = { skip: needs("chromium-headless-shell"), timeout: 3_600_000 };
@@ -89,7 +89,8 @@ test("the forms of the console show each mistake at its field, and lose nothing"
   if (isSweep) {
     const { pages } = await loadConsolePages();
     const starts = pages.map(({ at }) => at);
-    for await (const address of walkPages(page, starts, trial.settle)) await trial.tryPage(address);
+    for await (const address of walkPages(page, starts, trial.settle))
+      if (address !== apiReference) await trial.tryPage(address);
   } else {
     await page.evaluate(goTo, deskPage);
     await trial.settle();

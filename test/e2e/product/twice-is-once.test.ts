@@ -11,16 +11,15 @@ import { isSweep } from "#test/runner/sweeps.ts";
 import { needs } from "#test/setup/tools.ts";
 import { loadConsolePages } from "#test/webui/console-pages.ts";
 import { say } from "#words/index.ts";
+import { until } from "../support/box-process.ts";
 import { browserTestMs, openBrowser, openWindow, signInDirectly, sizes } from "../support/browser/browser.ts";
 import { HurriedHand } from "../support/browser/hurried-hand.ts";
-import { walkPages, watchRequests } from "../support/browser/page-walk.ts";
+import { apiReference, walkPages, watchRequests } from "../support/browser/page-walk.ts";
 import { openCheckedSchool } from "../support/checked-school.ts";
 
 const skip = needs("chromium-headless-shell") || leaveForRest();
 const timeout = (isSweep ? 24 : 3) * browserTestMs;
 const deskPages = ["/admin/jobs", "/admin/cash-desk", "/admin/school-year"];
-/** Its hundreds of buttons only unfold texts. */
-const apiReference = "/admin/api";
 /** These change nothing. */
 const skipped = (["table.columns", "table.csv", "page.cancel"] as const).map((key) => say("en", key));
 
@@ -87,6 +86,12 @@ async function listRequestsAfterSessionEnd(page: Page, url: string): Promise<str
       await settle();
     }
   };
+  // A visitor's page reloads once, and on a busy machine late.
+  const start = page.getByText(say("en", "sign-in.ended")).or(page.getByText(say("en", "visit.hint")));
+  await until("the end of the session", async () => {
+    await passMinutes();
+    return (await start.isVisible()) || undefined;
+  });
   await passMinutes();
   const requests: string[] = [];
   page.on("request", (request) => requests.push(`${url} asks for ${request.url()}`));
