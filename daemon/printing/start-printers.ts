@@ -47,9 +47,6 @@ export async function startPrinters(
   inspection: ConversionOptions["inspection"],
 ): Promise<PrinterServices> {
   const { data, config, guard, clock, random } = parts;
-  const simulated = config.devices.simulated ? { simulated: createSimulatedPrinters(clock) } : {};
-  const pages = await openPageCounts(parts);
-  const monitor = await createMonitor(parts, { ...simulated, pages, guard });
   const conversion = createConversion({
     directory: data,
     keepFreeBytes: config.spool.keepFreeBytes,
@@ -57,6 +54,9 @@ export async function startPrinters(
     random,
     inspection,
   });
+  const simulated = config.devices.simulated ? { simulated: createSimulatedPrinters(clock, conversion) } : {};
+  const pages = await openPageCounts(parts);
+  const monitor = await createMonitor(parts, { ...simulated, pages, guard });
   let watchPrint: WatchPrint | undefined;
   const delivery = buildDelivery(monitor, spool, pages, conversion, parts, (...of) => watchPrint?.(...of));
   return {

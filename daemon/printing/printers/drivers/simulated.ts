@@ -1,13 +1,17 @@
 // Simulated printers, available if the settings enable them. They are folder printers that print slowly,
 // remember their printed sides, and can be told to jam, run out of paper or switch off.
+import { createReadStream } from "node:fs";
 import path from "node:path";
+import { buffer } from "node:stream/consumers";
 import { defined } from "#domain/defined.ts";
 import type { ReservationId } from "#domain/ids.ts";
 import type { PaperLevel } from "#domain/printers/paper-level.ts";
 import type { Capabilities } from "#domain/printers/printer-capabilities.ts";
 import { lowSupplyPercent, type Supply } from "#domain/printers/printer-supply.ts";
+import type { Conversion } from "#printing/documents/convert/conversion.ts";
 import type { Clock } from "#runtime/clock.ts";
 import { printerFault } from "#runtime/faults.ts";
+import { replaceFile } from "#runtime/files.ts";
 import type { PrinterDevice, PrinterStatus } from "./driver-interface.ts";
 import { createFolderPrinter, type PrintedSide as FolderSide } from "./folder.ts";
 
@@ -73,7 +77,10 @@ export const isSimulatedQuery = (query: URLSearchParams): boolean =>
   );
 
 /** Creates a box's simulated printers. Each directory has one shared state, however often it is opened. */
-export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
+export function createSimulatedPrinters(
+  clock: Clock,
+  conversion: Pick<Conversion, "make">,
+): SimulatedPrinters {
   const printersByDirectory = new Map<string, SimulatedPrinterState>();
   return {
     open(uri) {
@@ -92,11 +99,41 @@ export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
           supplies: suppliesOf(uri.searchParams),
           ...defined({ paperLevels: paperLevelsOf(uri.searchParams, printer.trouble) }),
         }),
+        async print(order, watcher) {
+          const evidence = await device.print(order, watcher);
+          const last = printer.sides.findLast(({ reference }) => reference === order.reference);
+          // The print's result must reach the books, even if its file cannot be shortened.
+          if (last?.format === "application/pdf" && last.impression < order.expected.impressions)
+            await dropSidesAfter(last, conversion).catch(() => undefined);
+          return evidence;
+        },
       };
     },
     find: (uri) =>
       uri.startsWith(simulatedScheme) ? printersByDirectory.get(directoryOf(new URL(uri))) : undefined,
   };
+}
+
+/** Shortens the PDF of an unfinished print to the sides that came out. */
+async function dropSidesAfter(
+  { file, page }: PrintedSide,
+  conversion: Pick<Conversion, "make">,
+): Promise<void> {
+  const shortened = await conversion.make(
+    {
+      target: "application/pdf",
+      pageRanges: [[1, page]],
+      impressions: page,
+      gray: false,
+      copies: 1,
+      sides: "one-sided",
+      back: "normal",
+      dpi: 300,
+    },
+    { document: () => createReadStream(file) },
+    new AbortController().signal,
+  );
+  await replaceFile(file, await buffer(shortened.read()).finally(shortened.close));
 }
 
 const directoryOf = (uri: URL): string => path.resolve(decodeURIComponent(uri.pathname));

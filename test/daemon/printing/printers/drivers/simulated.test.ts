@@ -14,6 +14,7 @@ import { buildPrintOrder, createRecordingWatcher } from "./driver-fixture.ts";
 
 const instantClock = { ...systemClock, sleep: async () => undefined };
 const trust = { accept: async () => true, forget: async () => undefined };
+const brokenConversion = { make: () => Promise.reject(new Error("no engine")) };
 const soon = AbortSignal.timeout(10_000);
 
 async function openSimulated(
@@ -22,7 +23,7 @@ async function openSimulated(
 ): Promise<{ device: PrinterDevice; hand: SimulatedPrinter; uri: string }> {
   const directory = await mkdtemp(path.join(tmpdir(), "quoin-simulated-"));
   t.after(() => rm(directory, { recursive: true, force: true }));
-  const simulated = createSimulatedPrinters(instantClock);
+  const simulated = createSimulatedPrinters(instantClock, brokenConversion);
   const uri = `simulated:${directory}${query}`;
   const device = openPrinter(uri, { clock: instantClock, trust, simulated });
   assert.ok(!isRefusal(device));
@@ -52,7 +53,7 @@ test("color=no and a3=no in a simulated printer's URI remove those features, and
   const wrong = openPrinter("simulated:/tray?colour=no", {
     clock: instantClock,
     trust,
-    simulated: createSimulatedPrinters(instantClock),
+    simulated: createSimulatedPrinters(instantClock, brokenConversion),
   });
   assert.equal(isRefusal(wrong) && wrong.with?.["detail"], "query");
 });
@@ -69,7 +70,7 @@ test("a simulated printer's URI sets its toner, and a monochrome one has only bl
   const wrong = openPrinter("simulated:/tray?black=101", {
     clock: instantClock,
     trust,
-    simulated: createSimulatedPrinters(instantClock),
+    simulated: createSimulatedPrinters(instantClock, brokenConversion),
   });
   assert.equal(isRefusal(wrong) && wrong.with?.["detail"], "query");
 });
