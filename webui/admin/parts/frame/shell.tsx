@@ -11,6 +11,7 @@ import { languageNames } from "#shared/languages/language-names.ts";
 import { type Language, languages, useWords } from "#shared/languages/words.tsx";
 import { EstablishmentMark } from "#shared/layout/establishment-mark.tsx";
 import { Logo } from "#shared/layout/logo.tsx";
+import { ProblemNotice } from "#shared/layout/states.tsx";
 import { PageLink } from "#shared/links.tsx";
 import { signOut } from "#shared/sign-in/session.tsx";
 import { useSignOut } from "#shared/sign-in/sign-out-action.tsx";
@@ -71,6 +72,7 @@ export function Shell({ menu, search, help, children }: Props) {
 function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => void }) {
   const { say } = useWords();
   const { leave, failure } = useSignOut(signOut);
+  const languageChange = useApiAction("PATCH /api/v1/me", (language: Language) => ({ body: { language } }));
   return (
     <div className={classes.foot}>
       {/* The portal is a separate app, which the router does not know. */}
@@ -93,12 +95,13 @@ function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => voi
         </Tooltip>
       </div>
       {failure}
+      <ProblemNotice error={languageChange.error} />
       <div className={classes.brand}>
         <b>
           <Logo size={20} />
           Quoin
         </b>
-        <OtherLanguages />
+        <OtherLanguages save={languageChange.mutate} />
         <HelpLink place={help} />
       </div>
       <Allowed to="box.see">
@@ -119,10 +122,9 @@ function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => voi
   );
 }
 
-/** Offers the languages that are not in use, and saves the choice to the operator's profile. */
-function OtherLanguages() {
+/** Offers the languages that are not in use. */
+function OtherLanguages({ save }: { readonly save: (language: Language) => void }) {
   const { language: current, choose } = useWords();
-  const { mutate } = useApiAction("PATCH /api/v1/me", (language: Language) => ({ body: { language } }));
   return languages
     .filter((language) => language !== current)
     .map((language) => (
@@ -132,7 +134,7 @@ function OtherLanguages() {
         lang={language}
         onClick={() => {
           choose(language);
-          mutate(language);
+          save(language);
         }}
       >
         {languageNames[language]}
