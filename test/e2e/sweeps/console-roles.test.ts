@@ -1,5 +1,5 @@
 // Signs in to the console with each lesser role, follows its links, opens its forms and uses its search. The console
-// must ask for nothing that the role may not see.
+// must neither ask for nor link to anything that the role may not see.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mustRequest } from "#test/daemon/http/lesser-roles/school.ts";
@@ -61,11 +61,13 @@ test("the console makes no request that the signed-in role may not make", {
         }
         await page.keyboard.press("Escape");
         const addresses: string[] = [];
+        const deadEnds: string[] = [];
         // The tabs of a record share most of their buttons.
         const pressedByPath = new Map<string, string[]>();
         await refuseChanges(page);
         for await (const address of walkPages(page, ["/admin"], settle)) {
           addresses.push(address);
+          if (await page.getByText(say("fr", "admin.nowhere.title")).isVisible()) deadEnds.push(address);
           const { pathname } = new URL(page.url());
           const pressed = pressedByPath.get(pathname) ?? [...tableTools];
           pressedByPath.set(pathname, pressed);
@@ -75,7 +77,7 @@ test("the console makes no request that the signed-in role may not make", {
         visit.diagnostic(`${addresses.length} pages, ${labels.size} buttons`);
         assert.ok(labels.size > tableTools.length, "the pages have buttons");
         assert.ok(addresses.length > 1, "the menu leads to other pages");
-        assert.deepEqual([...forbidden], []);
+        assert.deepEqual([...forbidden, ...deadEnds], []);
         await page.evaluate('fetch("/api/v1/settings").then(({ status }) => status)');
         await settle();
         assert.equal(forbidden.size, 1, "a forbidden request is noticed");

@@ -1,12 +1,13 @@
 // The admin console: its frame, and the router that opens the pages which the operator may see.
 
 import { Anchor, Button, Group, Text } from "@mantine/core";
-import { Route, Switch, useLocation } from "wouter";
+import { Route, Switch, useLocation, useRouter } from "wouter";
 import { HelpLink } from "#shared/help.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { PageTitleContext } from "#shared/layout/page-title.ts";
 import { RefusalLinkContext } from "#shared/layout/states.tsx";
+import { IsClosedContext } from "#shared/links.tsx";
 import { ProofDialog } from "#shared/sign-in/reauthentication-dialog.tsx";
 import { signOut, useSession } from "#shared/sign-in/session.tsx";
 import { useSignOut } from "#shared/sign-in/sign-out-action.tsx";
@@ -36,25 +37,37 @@ function ConsoleLayout() {
   const { say } = useWords();
   const [path] = useLocation();
   const may = usePermissions();
-  const permittedPages = [...consolePages, ...recordPages].filter((page) => mayOpenPage(page, may));
+  const { parser } = useRouter();
+  const pages = [...consolePages, ...recordPages];
+  const permittedPages = pages.filter((page) => mayOpenPage(page, may));
+  const closedPaths = pages.filter((page) => !mayOpenPage(page, may)).map(({ at }) => parser(at).pattern);
+  const isClosed = (address: string): boolean => {
+    const [target = ""] = address.split(/[?#]/);
+    return (
+      closedPaths.some((pattern) => pattern.test(target)) &&
+      !permittedPages.some(({ at }) => parser(at).pattern.test(target))
+    );
+  };
   return (
     <Shell menu={(close) => <Navigation chosen={close} />} search={<SearchPalette />} help={findHelp(path)}>
       <ProofDialog />
       <PageTop>
         <FindFixContext value={findFix}>
           <RefusalLinkContext value={RefusalLink}>
-            <Switch>
-              {permittedPages.map(({ at, title, Page }) => (
-                <Route key={at} path={at}>
-                  <PageTitleContext value={title ? say(title) : ""}>
-                    <Page />
-                  </PageTitleContext>
+            <IsClosedContext value={isClosed}>
+              <Switch>
+                {permittedPages.map(({ at, title, Page }) => (
+                  <Route key={at} path={at}>
+                    <PageTitleContext value={title ? say(title) : ""}>
+                      <Page />
+                    </PageTitleContext>
+                  </Route>
+                ))}
+                <Route>
+                  <NoSuchPage />
                 </Route>
-              ))}
-              <Route>
-                <NoSuchPage />
-              </Route>
-            </Switch>
+              </Switch>
+            </IsClosedContext>
           </RefusalLinkContext>
         </FindFixContext>
       </PageTop>

@@ -75,7 +75,7 @@ export function Curve({ title, points, unit, isCumulative = false, height = 208 
         aria-valuemin={0}
         aria-valuemax={Math.max(0, points.length - 1)}
         aria-valuenow={current}
-        aria-valuetext={currentPoint && describe(currentPoint).flat().join(", ")}
+        aria-valuetext={currentPoint && toSentence(describe(currentPoint))}
         onPointerDown={followPointer}
         onPointerMove={followPointer}
         onPointerLeave={({ pointerType }) => pointerType === "mouse" && setActive(undefined)}
@@ -143,7 +143,7 @@ export function Curve({ title, points, unit, isCumulative = false, height = 208 
       </div>
       <VisuallyHidden component="ul" aria-label={title}>
         {points.map((point) => (
-          <li key={point.name}>{describe(point).flat().join(", ")}</li>
+          <li key={point.name}>{toSentence(describe(point))}</li>
         ))}
       </VisuallyHidden>
     </div>
@@ -192,6 +192,8 @@ function usePointFigures(unit: CurveProps["unit"]): (point: CurvePoint) => Point
     ...(before === undefined ? [] : [[nameBefore ?? say("curve.before"), format(before)] as const]),
   ];
 }
+
+const toSentence = (figures: PointFigures): string => figures.flat().filter(Boolean).join(", ");
 
 /** Places the labels below the axis, and drops those that would overlap. The label at `kept` always stays. */
 function placeLabels(

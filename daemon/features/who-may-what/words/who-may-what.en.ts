@@ -200,7 +200,7 @@ export const whoMayWhat = {
   "may.blocked.quota": "The quota is too small for one page.",
   "may.blocked.budget": "The budget is used up.",
   "may.blocked.stopped-budget": "The budget does not pay now.",
-  "may.blocked.credit": "No credit is enough for a page.",
+  "may.blocked.credit": "Nobody has enough credit for a page.",
   "may.except": { one: "{n} person: {what}", other: "{n} people: {what}" },
   "may.exceptions": { one: "{n} exception", other: "{n} exceptions" },
   "may.exceptions.of": "Exceptions in “{name}”",

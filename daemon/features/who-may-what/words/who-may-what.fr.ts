@@ -206,7 +206,7 @@ export const whoMayWhat: Translation<typeof english> = {
   "may.blocked.quota": "Le quota ne suffit pas pour une page.",
   "may.blocked.budget": "Le budget est épuisé.",
   "may.blocked.stopped-budget": "Le budget ne paie pas actuellement.",
-  "may.blocked.credit": "Aucun crédit ne suffit pour une page.",
+  "may.blocked.credit": "Personne n'a assez de crédit pour une page.",
   "may.except": { one: "{n} personne : {what}", other: "{n} personnes : {what}" },
   "may.exceptions": { one: "{n} exception", other: "{n} exceptions" },
   "may.exceptions.of": "Exceptions de « {name} »",

@@ -11,6 +11,8 @@ export interface Part {
   readonly frame?: ((word: string) => string) | undefined;
   /** Makes the word a button or a link. */
   readonly toWord?: ((label: string) => ReactNode) | undefined;
+  /** Set for a part that begins with a condition, which must not seem to belong to the part before it. */
+  readonly isSentence?: boolean;
   /** Set for a setting without effect, which is struck out. */
   readonly isVoid?: boolean;
   /** Says for whom the part does not hold. */
@@ -22,6 +24,8 @@ const maxLength = 125;
 const wordMark = "\0";
 
 const toText = ({ label, frame }: Part): string => frame?.(label) ?? label;
+
+const markBefore = (part: Part | undefined): string => (part ? (part.isSentence ? "." : ",") : "");
 
 function countFitting(parts: readonly Part[]): number {
   let length = 0;
@@ -45,7 +49,12 @@ export function Line({ about, parts }: Props) {
       <dd>
         {shown.map((part, n) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: an open form must outlive a change of its word
-          <PartText key={n} part={part} isFirst={n === 0} end={n < shown.length - 1 ? "," : ""} />
+          <PartText
+            key={n}
+            part={part}
+            isFirst={n === 0 || part.isSentence === true}
+            end={markBefore(shown[n + 1])}
+          />
         ))}
         {shown.length < parts.length && (
           <button type="button" className={classes.link} onClick={() => setShowsAll(true)}>

@@ -27,7 +27,8 @@ export function useRulePart(card: Card, open: (id: string) => void): Part | unde
     <RuleButton key={rule.id} label={label} open={mayChange ? () => open(rule.id) : undefined} />
   );
   const [only, another] = rules;
-  if (!another) return only && { label: describe(only), toWord: (label) => toButton(only, label) };
+  if (!another)
+    return only && { label: describe(only), isSentence: true, toWord: (label) => toButton(only, label) };
   return {
     label: words.say("may.rules", { n: rules.length }),
     toWord: (label) => (
