@@ -17,6 +17,7 @@ import { defined } from "#words/defined.ts";
 import { directoryPresets, freeTextFields } from "#words/person-fields.ts";
 import { AdvancedSection } from "../parts/frame/advanced.tsx";
 import { TextareaField } from "../parts/inputs/textarea-field.tsx";
+import { reveal } from "../parts/reveal.ts";
 import { presetsQuery } from "./queries.ts";
 import { requiredText, type Secret } from "./source-fields.tsx";
 import {
@@ -62,8 +63,6 @@ interface Props {
   readonly source: string | undefined;
   readonly domains: ReactNode;
 }
-
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "center" });
 
 /** Fields for a directory: connection, test, schedule and attribute mapping. */
 export function DirectoryFields({

@@ -44,7 +44,10 @@ export function Inbox({ isQuiet }: { readonly isQuiet?: boolean }) {
   const others = (tasks?.length ?? 0) - shownAtFirst;
   const moreButton = others > 0 && (
     <Button variant="subtle" size="compact-sm" aria-expanded={showsAll} onClick={toggle}>
-      {showsAll ? say("home.fewer") : say("home.more", { n: others })}
+      <span className={classes.either}>
+        <span aria-hidden={showsAll}>{say("home.more", { n: others })}</span>
+        <span aria-hidden={!showsAll}>{say("home.fewer")}</span>
+      </span>
     </Button>
   );
   return (

@@ -8,6 +8,7 @@ import { Form, FormFoot, TextField } from "#shared/forms/form.tsx";
 import { useWords } from "#shared/languages/words.tsx";
 import { ErrorAlert } from "#shared/layout/states.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { reveal } from "../parts/reveal.ts";
 
 export const noCard = { barcode: "", pin: "" };
 
@@ -45,9 +46,6 @@ export function CardFields({ card }: { readonly card: Fields<typeof noCard> }) {
     </>
   );
 }
-
-/** The result stands below a form that may fill the window. */
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "center" });
 
 export function TrialResult({ service }: { readonly service: ServiceView | undefined }) {
   if (!service?.test) return null;

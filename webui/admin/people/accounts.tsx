@@ -1,6 +1,6 @@
 // Page that lists all users, including those who have left. Other pages link to its
 // filters as `/admin/accounts?show=cannot-print` and `?show=quota-used-up`.
-import { SegmentedControl } from "@mantine/core";
+import { Group, SegmentedControl } from "@mantine/core";
 import { Redirect, useSearchParams } from "wouter";
 import { AddButton } from "#shared/buttons.tsx";
 import { useWords } from "#shared/languages/words.tsx";
@@ -48,11 +48,6 @@ export function AccountsPage() {
   return (
     <>
       <PageHead hint={say(lacksRole ? "roles.secretary.needed" : "admin.accounts.hint")}>
-        {group === "left" && (
-          <Allowed to="money.correct">
-            <LinkButton href="/admin/refunds/leavers">{say("visitors.refund")}</LinkButton>
-          </Allowed>
-        )}
         <Allowed to="people.change">
           <UserImportButton />
           {!withoutGuests && <AddGuestButton />}
@@ -64,16 +59,24 @@ export function AccountsPage() {
         narrow={group === "here" && withoutGuests && !params.has("q") ? { withoutGuests } : narrow}
         empty={{ title: say(none), hint: say(`${none}.hint`) }}
         tools={
-          <SegmentedControl
-            style={{ flexWrap: "wrap" }}
-            withItemsBorders={false}
-            aria-label={say("admin.accounts.which")}
-            value={group}
-            onChange={(show) => setParams(show === "here" ? {} : { show })}
-            data={peopleGroups
-              .filter((value) => value !== "guests" || !withoutGuests)
-              .map((value) => ({ value, label: say(groups[value].label) }))}
-          />
+          // The choice comes first and stands at the right, so that the button does not move it on any screen.
+          <Group gap="xs" style={{ flexDirection: "row-reverse" }}>
+            <SegmentedControl
+              style={{ flexWrap: "wrap" }}
+              withItemsBorders={false}
+              aria-label={say("admin.accounts.which")}
+              value={group}
+              onChange={(show) => setParams(show === "here" ? {} : { show })}
+              data={peopleGroups
+                .filter((value) => value !== "guests" || !withoutGuests)
+                .map((value) => ({ value, label: say(groups[value].label) }))}
+            />
+            {group === "left" && (
+              <Allowed to="money.correct">
+                <LinkButton href="/admin/refunds/leavers">{say("visitors.refund")}</LinkButton>
+              </Allowed>
+            )}
+          </Group>
         }
       />
       <Aside title={say("admin.accounts.add")} opened={aside.adding} close={aside.close}>

@@ -15,6 +15,7 @@ import { dayMs } from "#shared/time-units.ts";
 import { formatDay } from "#words/format.ts";
 import { Section } from "../parts/frame/section.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { reveal } from "../parts/reveal.ts";
 import { privacyQuery } from "./privacy.tsx";
 
 export function AccountPrivacy({ user }: { readonly user: UserView }) {
@@ -54,7 +55,12 @@ function ErasureForm({ user }: { readonly user: UserView }) {
   const remove = useApiAction("DELETE /api/v1/users/{login}/data", { params });
   if (remove.data)
     return <Text role="status">{say("privacy.erased", { day: formatDate(remove.data.backupsEnd) })}</Text>;
-  if (trial?.refusal && !remove.isPending) return <Alert color="yellow">{trial.refusal}</Alert>;
+  if (trial?.refusal && !remove.isPending)
+    return (
+      <Alert color="yellow" ref={reveal}>
+        {trial.refusal}
+      </Alert>
+    );
   if (isPending) return null;
   const isTyped = typed.normalize("NFC").trim().toLowerCase() === user.login;
   return (

@@ -1,6 +1,6 @@
 // Uses a page as a thumb does on a small phone: taps each kind of control, and collects what goes wrong.
 import { readFile } from "node:fs/promises";
-import type { Browser, Locator, Request } from "playwright-core";
+import type { Browser, Locator } from "playwright-core";
 import { systemClock } from "#runtime/clock.ts";
 import { goTo } from "#test/e2e/support/browser/in-page.mjs";
 import * as inPage from "#test/e2e/support/browser/touch.mjs";
@@ -14,12 +14,6 @@ const quietAfterTapMs = 10;
 
 /** Taps that are closer than this in time and place count as one. */
 const doubleTap = { ms: 450, px: 30 };
-
-/** A page does not report that it failed to save its language, or to sign out. */
-const isReported = (request: Request): boolean =>
-  request.method() !== "GET" &&
-  !request.url().endsWith("/session") &&
-  !request.postData()?.startsWith('{"language"');
 
 export class Thumb {
   /** Each fault, with the first place where it was seen. */
@@ -51,7 +45,7 @@ export class Thumb {
     this.#waitAfterKey = watchRequests(page).settle;
     page.on("filechooser", () => undefined);
     page.on("response", (response) => {
-      if (response.status() === 409 && isReported(response.request())) this.#refusals += 1;
+      if (response.status() === 409 && response.request().method() !== "GET") this.#refusals += 1;
     });
   }
 
