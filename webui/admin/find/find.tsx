@@ -77,7 +77,7 @@ export function SearchPalette() {
         {command ? (
           <CommandConfirmation command={command} doing={doing} back={back} />
         ) : (
-          <ResultList {...finding} />
+          combobox.dropdownOpened && <ResultList {...finding} />
         )}
       </Combobox.Dropdown>
     </Combobox>

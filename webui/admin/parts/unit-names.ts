@@ -2,7 +2,7 @@
 // stores the names, which may be codes from a directory.
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQueries } from "@tanstack/react-query";
-import { useRef, useState } from "react";
+import { useMemo, useRef, useState } from "react";
 import type { UnitView } from "#features/people/routes/units.ts";
 import { toSearch } from "#shared/limits.ts";
 import { apiQuery, useApi } from "#shared/queries.ts";
@@ -38,35 +38,43 @@ function useKnownUnits(kind: UnitKind, typed: string) {
     queries: batches.map((names) =>
       apiQuery(unitsRoute(kind), { query: { names: names.join("\n") }, meta: { isCostly: () => true } }),
     ),
+    combine: (results) =>
+      results.flatMap(({ data }, n) => (data ? [{ ...data, names: batches[n] ?? [] }] : [])),
   });
   const asked = useRef({ all: new Set<string>(), unsent: [] as string[] }).current;
-  const sendNames = (): void => {
-    const added: string[][] = [];
-    while (asked.unsent.length > 0) added.push(asked.unsent.splice(0, namesPerRequest));
-    setBatches((before) => [...before, ...added]);
-  };
-  const units = [found, first, ...named.map(({ data }) => data)].flatMap((page) => page?.units ?? []);
-  const toKey = (name: string): string => (kind === "group" ? foldForSearch(name) : name);
-  const byName = new Map(units.map((unit) => [toKey(unit.name), unit]));
-  const answered = new Set(batches.flatMap((names, n) => (named[n]?.data ? names : [])));
-  return {
-    byName,
-    /** Returns the unit, null if there is none of that name, or undefined until the box has answered. */
-    find: (name: string): UnitView | null | undefined => {
-      const unit = byName.get(toKey(name));
-      if (unit || !first) return unit;
-      if (!hasMore || name === "" || answered.has(name)) return null;
-      // Collect the unknown names during rendering, and request them together afterwards.
-      if (!asked.all.has(name) && asked.unsent.push(name) === 1) queueMicrotask(sendNames);
-      asked.all.add(name);
-      return undefined;
-    },
-  };
+  return useMemo(() => {
+    const sendNames = (): void => {
+      const added: string[][] = [];
+      while (asked.unsent.length > 0) added.push(asked.unsent.splice(0, namesPerRequest));
+      setBatches((before) => [...before, ...added]);
+    };
+    const units = [found, first, ...named].flatMap((page) => page?.units ?? []);
+    const toKey = (name: string): string => (kind === "group" ? foldForSearch(name) : name);
+    const byName = new Map(units.map((unit) => [toKey(unit.name), unit]));
+    const answered = new Set(named.flatMap(({ names }) => names));
+    return {
+      byName,
+      /** Returns the unit, null if there is none of that name, or undefined until the box has answered. */
+      find: (name: string): UnitView | null | undefined => {
+        const unit = byName.get(toKey(name));
+        if (unit || !first) return unit;
+        if (!hasMore || name === "" || answered.has(name)) return null;
+        // Collect the unknown names during rendering, and request them together afterwards.
+        if (!asked.all.has(name) && asked.unsent.push(name) === 1) queueMicrotask(sendNames);
+        asked.all.add(name);
+        return undefined;
+      },
+    };
+  }, [kind, first, hasMore, found, named, asked]);
 }
 
 /** `typed` is the text of a field that suggests units. */
 export function useUnitNames(kind: UnitKind, typed = "") {
-  const { byName, find } = useKnownUnits(kind, typed);
+  const known = useKnownUnits(kind, typed);
+  return useMemo(() => nameUnits(known), [known]);
+}
+
+function nameUnits({ byName, find }: ReturnType<typeof useKnownUnits>) {
   const titleCounts = new Map<string, number>();
   for (const title of [...byName.values()].map(unitLabel))
     titleCounts.set(title, (titleCounts.get(title) ?? 0) + 1);

@@ -121,7 +121,7 @@ interface Props extends Pick<TableProps<UserView>, "name" | "empty" | "tools"> {
   readonly actions?: (chosen: readonly MatchedUser[], done: () => void) => ReactNode;
 }
 
-export function PeopleList({ narrow, seldom = [], actions, ...table }: Props) {
+export function PeopleList({ narrow, seldom, actions, ...table }: Props) {
   const words = useWords();
   const { say } = words;
   const { filter, sort } = useTableView();
@@ -173,7 +173,7 @@ export function PeopleList({ narrow, seldom = [], actions, ...table }: Props) {
               selection: {
                 ...selection,
                 label: (id: string) => say("acts.users.choose", { name: nameOf(id) }),
-                summary: describeSelection(words, chosen),
+                summary: chosen.length > 0 ? describeSelection(words, chosen) : "",
                 actions: (
                   <UserActions chosen={chosen} done={done}>
                     {actions?.(chosen, done)}
@@ -211,12 +211,17 @@ async function fetchMatches({ search, narrow }: AccountFilter): Promise<readonly
 /** URL of a user's page. A closed account is addressed by id, because its login may have been reused. */
 const userUrl = ({ id, login, closed }: UserView): string => accountUrl(closed ? id : login);
 
-function useColumns(seldom: readonly string[]): Column<UserView>[] {
-  const titles = { department: useUnitNames("department").titleOf, group: useUnitNames("group").titleOf };
+function useColumns(seldom: Props["seldom"]): Column<UserView>[] {
+  const department = useUnitNames("department").titleOf;
+  const group = useUnitNames("group").titleOf;
   const isSchool = useSchoolGroups()?.pupils !== undefined;
   const words = useWords();
-  return [...buildColumns(words, titles, isSchool), ...buildExportColumns(words)].map((each) =>
-    seldom.includes(each.key) ? { ...each, seldom: true } : each,
+  return useMemo(
+    () =>
+      [...buildColumns(words, { department, group }, isSchool), ...buildExportColumns(words)].map((each) =>
+        seldom?.includes(each.key) ? { ...each, seldom: true } : each,
+      ),
+    [words, department, group, isSchool, seldom],
   );
 }
 

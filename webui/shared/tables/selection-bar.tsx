@@ -1,5 +1,5 @@
 // The bar above a table that names the selected rows and offers the actions on them.
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { useWords } from "../languages/words.tsx";
 import classes from "./table.module.css";
 
@@ -19,7 +19,8 @@ export interface Selection {
 }
 
 /**
- * The bar is hidden instead of removed, so that a drawer opened from it stays open when the selected rows go.
+ * The buttons are drawn at the first selection. From then on they are hidden instead of removed, so that a drawer
+ * opened from them stays open when the selected rows go.
  */
 export function SelectionBar({
   selection,
@@ -31,10 +32,12 @@ export function SelectionBar({
   const { say } = useWords();
   const { selected, summary, actions, isPending } = selection;
   const n = isPending ? 0 : keys.filter((key) => selected.has(key)).length;
+  const [wasShown, setShown] = useState(false);
+  if (n > 0 && !wasShown) setShown(true);
   return (
     <div className={classes.selection} hidden={n === 0}>
       <p role="status">{n > 0 && (summary ?? say("table.selected", { n }))}</p>
-      {actions}
+      {wasShown && actions}
     </div>
   );
 }

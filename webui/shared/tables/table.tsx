@@ -16,7 +16,7 @@ import {
 } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { IconArrowDown, IconArrowUp, IconColumns3, IconDownload, IconSearch } from "@tabler/icons-react";
-import { type ReactNode, use, useMemo, useState } from "react";
+import { memo, type ReactNode, use, useMemo, useState } from "react";
 import { Link } from "wouter";
 import { containsAllWords, foldForSearch } from "#words/index.ts";
 import { downloadCsv } from "../download.ts";
@@ -450,23 +450,30 @@ function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<
           </label>
         </td>
       )}
-      {columns.map(({ key, head, text, show, isUsual, figures, strong, act }, index) => (
-        <td
-          key={key}
-          data-head={act ? undefined : head}
-          className={[
-            figures ? classes.figures : "",
-            strong ? classes.strong : "",
-            act ? classes.act : "",
-            index === 0 ? classes.first : "",
-          ].join(" ")}
-        >
-          {isUsual?.(row) ? null : show ? show(row) : <CellText>{text(row)}</CellText>}
-        </td>
-      ))}
+      <Cells row={row} columns={columns} />
     </tr>
   );
 }
+
+function RowCells<Row>({ row, columns }: Pick<TableRowProps<Row>, "row" | "columns">) {
+  return columns.map(({ key, head, text, show, isUsual, figures, strong, act }, index) => (
+    <td
+      key={key}
+      data-head={act ? undefined : head}
+      className={[
+        figures ? classes.figures : "",
+        strong ? classes.strong : "",
+        act ? classes.act : "",
+        index === 0 ? classes.first : "",
+      ].join(" ")}
+    >
+      {isUsual?.(row) ? null : show ? show(row) : <CellText>{text(row)}</CellText>}
+    </td>
+  ));
+}
+
+/** A key typed into the filter leaves the rows as they are until the box has answered. */
+const Cells = memo(RowCells) as typeof RowCells;
 
 /**
  * Returns a value that alternates whenever a table row's text changes, which restarts the row's CSS
