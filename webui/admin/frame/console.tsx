@@ -44,8 +44,8 @@ function ConsoleLayout() {
   const isClosed = (address: string): boolean => {
     const [target = ""] = address.split(/[?#]/);
     return (
-      closedPaths.some((pattern) => pattern.test(target)) &&
-      !permittedPages.some(({ at }) => parser(at).pattern.test(target))
+      closedPaths.some((pattern) => pattern.exec(target)) &&
+      !permittedPages.some(({ at }) => parser(at).pattern.exec(target))
     );
   };
   return (

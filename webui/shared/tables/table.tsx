@@ -455,7 +455,7 @@ function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<
   );
 }
 
-function RowCells<Row>({ row, columns }: Pick<TableRowProps<Row>, "row" | "columns">) {
+function RowCells<Row>({ row, columns }: Pick<TableRowProps<Row>, "row" | "columns">): ReactNode {
   return columns.map(({ key, head, text, show, isUsual, figures, strong, act }, index) => (
     <td
       key={key}
