@@ -77,7 +77,9 @@ export async function completeFirstBoot({ machine, box, say }: Site): Promise<vo
 }
 
 /** The bound on memory is that of an idle box, which has given back what its start and its restart took. */
-const idleAfterMs = 30_000;
+const maxIdleBytes = 200e6;
+/** An emulated processor takes its time over that, so the box is asked several times. */
+const idleChecks = { count: 4, everyMs: 30_000 };
 
 export async function claim({ box, say }: Site): Promise<void> {
   await box.sendRequest("POST /api/v1/setup", { code: stickCode, login: "ada", name: "Ada", password });
@@ -85,9 +87,12 @@ export async function claim({ box, say }: Site): Promise<void> {
     (await box.sendRequest<{ memoryBytes: number }>("GET /api/v1/status")).memoryBytes;
   const format = (bytes: number): string => `${Math.round(bytes / 2 ** 20)} MiB of memory`;
   say(`claimed with that code, which is on its screen, too; the box uses ${format(await readMemory())}`);
-  await clock.sleep(idleAfterMs);
-  const idle = await readMemory();
-  assert.ok(idle <= 200e6, `${format(idle)} when idle`);
+  let idle = Number.POSITIVE_INFINITY;
+  for (let check = 0; check < idleChecks.count && idle > maxIdleBytes; check++) {
+    await clock.sleep(idleChecks.everyMs);
+    idle = await readMemory();
+  }
+  assert.ok(idle <= maxIdleBytes, `${format(idle)} when idle`);
   say(`idle, it uses ${format(idle)}`);
 }
 
