@@ -114,9 +114,9 @@ interface PartProps {
   readonly form: Fields<CopierValues>;
 }
 
-/** Returns the host of a printer's URI, used as the copier's address when both are the same machine. */
+/** Returns the host of a printer's URI, used as the copier's address when both are the same machine. A folder has none. */
 export const hostOf = (uri: string): string =>
-  URL.canParse(uri) ? new URL(uri.replace(/^[a-z]+:/, "http:")).hostname : "";
+  /^[a-z]+:\/\/[^/]/.test(uri) && URL.canParse(uri) ? new URL(uri.replace(/^[a-z]+:/, "http:")).hostname : "";
 
 function LocationFields({ form }: PartProps) {
   const { say, printerName, labelled } = useWords();

@@ -21,7 +21,7 @@ const isReading = (request: Request): boolean =>
 /** The box gets only the changes that concern its own records, and that lock nobody out. It searches no network. */
 const everydayChange =
   /^\w+ \/api\/v1\/(me\/(jobs|documents|messages|delegations|cards|transfers|orders|addresses)|jobs|orders|tills|vouchers|gifts|guests|budgets|quotas|groups|departments|activities|imports|school-year|visits|users$|users\/[^/]+\/(top-ups|grants|cards))/;
-const networkReading = /\/discovery\/|\/(ways-in|card-readings)$/;
+const networkReading = /\/discovery\/|\/(ways-in|card-readings|copiers\/proposal)$/;
 
 /** Longer than a page takes between two refetches, and before it takes its answers for stale. */
 const refetchPauseMs = 900;
@@ -132,8 +132,8 @@ export class HurriedHand {
     this.changingButtons.push(name);
     if (!(await page.evaluate(inPage.locateButton))) return;
     const changes = await this.#listChanges(() => page.evaluate(inPage.clickTwiceAtOnce));
-    if (new Set(changes).size < changes.length)
-      this.findings.add(`${name}: two clicks at once send ${changes[0]} twice`);
+    const repeated = changes.find((change, n) => changes.indexOf(change) < n);
+    if (repeated) this.findings.add(`${name}: two clicks at once send ${repeated} twice`);
     const again =
       first.some((change) => everydayChange.test(change.split(" ", 2).join(" "))) &&
       (await page.evaluate(inPage.locateButton));
