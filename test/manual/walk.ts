@@ -9,6 +9,8 @@ import {
   openWindow,
   type WindowOptions,
 } from "#test/e2e/support/browser/browser.ts";
+import { isSettled } from "#test/e2e/support/browser/in-page.mjs";
+import { watchRequests } from "#test/e2e/support/browser/page-walk.ts";
 import { startFakePrinter } from "#test/fakes/printer.ts";
 import { type FullLanguage, languages } from "#words/index.ts";
 import { normalizePageText } from "./page-text.ts";
@@ -37,6 +39,7 @@ const sizes: Readonly<Record<Viewer, WindowOptions["size"]>> = {
 /** Scale factor of a screenshot; narrow pages get a higher one. */
 const scaleFactorOf = (as: Viewer): number => (as === "administrator" || as === "new-box" ? 1.15 : 1.4);
 const quality = 76;
+const watchedPages = new WeakMap<Page, ReturnType<typeof watchRequests>>();
 
 /** Visits all screenshots, continuing after failures. Returns one sentence for each that failed. */
 export async function visitShots(
@@ -58,6 +61,7 @@ export async function visitShots(
       ignoreCertificate: true,
       ...(size ? { size } : {}),
     });
+    watchedPages.set(page, watchRequests(page));
     const seen: PageView = { page, language, say: createTranslator(language) };
     await openStartPage(t, school, viewer, seen);
     windows.set(key, seen);
@@ -186,7 +190,7 @@ const disguiseScript = `(() => {
   for (const input of document.querySelectorAll("input")) { const now = dress(input.value); if (now !== input.value) input.value = now; }
 })()`;
 
-/** Waits until fonts are loaded, animations have ended, and the page's text is the same twice in a row. */
+/** Waits until the page has its fonts and answers, animations have ended, and its text is the same twice in a row. */
 async function waitUntilStable(page: Page): Promise<void> {
   await page.evaluate(
     "document.fonts.ready.then(() => Promise.all(document.getAnimations().map(({ finished }) => finished.catch(() => undefined)))).then(() => undefined)",
@@ -194,8 +198,9 @@ async function waitUntilStable(page: Page): Promise<void> {
   let before = "";
   const endAt = systemClock.monotonic() + settleMs;
   while (systemClock.monotonic() < endAt) {
-    const now = await page.locator("body").ariaSnapshot();
-    if (now === before) return;
+    const hasLoaded = watchedPages.get(page)?.isIdle() && (await page.evaluate(isSettled));
+    const now = hasLoaded ? await page.locator("body").ariaSnapshot() : "";
+    if (hasLoaded && now === before) return;
     before = now;
     await systemClock.sleep(400);
   }

@@ -49,7 +49,7 @@ export function watchRequests(page: Page, quietMs = quietAfterKeyMs) {
       await page.evaluate("new Promise(requestAnimationFrame)");
       return (wasIdle && count <= before) || undefined;
     });
-  return { forbidden, settle };
+  return { forbidden, settle, isIdle: (): boolean => pending.size === 0 };
 }
 
 /**
