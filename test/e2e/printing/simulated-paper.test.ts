@@ -78,7 +78,7 @@ test("a simulated printer's file ends with the last side of a print that was sto
   const countSides = async (): Promise<number> =>
     (await readFile(join(paper, "paper.jsonl"), "utf8").catch(() => "")).split('"impression":').length - 1;
   await until("two sides", async () => (await countSides()) >= 2 || undefined);
-  await box.client.call("POST /api/v1/jobs/{job}/stop", { params, body: {} });
+  await box.client.call("POST /api/v1/jobs/{job}/stop", { params });
   const [row] = await waitForEndedJobs(box);
   const sides = await countSides();
   assert.ok(sides < 90);

@@ -48,8 +48,8 @@ export function Line({ about, parts }: Props) {
       <dt>{say(`may.line.${about}`)}</dt>
       <dd>
         {shown.map((part, n) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: an open form must outlive a change of its word
           <PartText
+            // biome-ignore lint/suspicious/noArrayIndexKey: an open form must outlive a change of its word
             key={n}
             part={part}
             isFirst={n === 0 || part.isSentence === true}
