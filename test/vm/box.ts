@@ -87,8 +87,9 @@ export class RemoteBox {
     });
     const { statusCode = 0 } = answer;
     const text = await readText(answer);
-    // Sensitive changes need a recent sign-in. On a slow host it expires during an update, so sign in again.
-    if (text.includes('"proof-needed"') && this.#credentials && !isRetry) {
+    // On a slow host, an update outlasts the session, or the recent sign-in that a sensitive change needs.
+    const isExpired = (statusCode === 401 && method === "GET") || text.includes('"proof-needed"');
+    if (isExpired && this.#credentials && !isRetry) {
       await this.sendRequest("POST /api/v1/session", this.#credentials);
       return this.sendRequest(route, body, headers, true);
     }
