@@ -28,7 +28,7 @@ export async function recoverByStick(site: Site): Promise<void> {
   await showStick(site, "ALLOWED", allowed);
   await recover(allowed);
   await assert.rejects(recover(allowed), /recovery: 4\d\d/);
-  await assert.rejects(box.sendRequest("GET /api/v1/status"), /: 401/, "the former session has ended");
+  await assert.rejects(box.download("/api/v1/status"), /: 401/, "the former session has ended");
   await box.sendRequest("POST /api/v1/session", { login: "ada", password });
   say("a stick's recovery code works once, and only after the administrator has allowed sticks");
 }
