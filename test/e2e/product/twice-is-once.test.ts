@@ -12,7 +12,7 @@ import { needs } from "#test/setup/tools.ts";
 import { loadConsolePages } from "#test/webui/console-pages.ts";
 import { say } from "#words/index.ts";
 import { until } from "../support/box-process.ts";
-import { browserTestMs, openBrowser, openWindow, signInDirectly, sizes } from "../support/browser/browser.ts";
+import { browserTestMs, openBrowser, openWindow, signInDirectly } from "../support/browser/browser.ts";
 import { HurriedHand } from "../support/browser/hurried-hand.ts";
 import { apiReference, walkPages, watchRequests } from "../support/browser/page-walk.ts";
 import { openCheckedSchool } from "../support/checked-school.ts";
@@ -136,13 +136,12 @@ test("twice is once", { skip, timeout }, async (t) => {
     },
   );
 
-  await t.test("on a phone, a double tap presses a button once and a stepper twice", async () => {
-    const context = await browser.newContext({ viewport: sizes.phone, hasTouch: true, locale: "en-GB" });
-    const page = await context.newPage();
+  await t.test("on a phone, a double tap presses a button once and a stepper twice", async (part) => {
+    const { page } = await openWindow(part, browser, { size: "phone", isPhone: true, language: "en" });
     const { settle } = watchRequests(page);
     await startVisit(page, visit);
     await page.goto(`${box.ready.http}/guest`);
-    const input = await context.newCDPSession(page);
+    const input = await page.context().newCDPSession(page);
     /** The taps carry their own times, so that the box can answer between them on any machine. */
     const doubleTap = async (name: string | RegExp): Promise<void> => {
       const button = page.getByRole("button", { name }).first();
@@ -176,7 +175,7 @@ test("twice is once", { skip, timeout }, async (t) => {
     page.on("request", (request) => request.method() !== "GET" && changes.push(request.method()));
     await doubleTap(/^(Remove|Delete)/);
     assert.deepEqual(changes, ["DELETE"]);
-    await context.close();
+    await page.close();
   });
 
   await t.test("a page whose session has ended asks the box for nothing more", async (part) => {

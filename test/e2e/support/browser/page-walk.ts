@@ -46,7 +46,11 @@ export function watchRequests(page: Page, quietMs = quietAfterKeyMs) {
     until("the page's requests", async () => {
       const [before, wasIdle] = [count, pending.size === 0];
       await systemClock.sleep(quietMs);
-      await page.evaluate("new Promise(requestAnimationFrame)");
+      // A page that reloads meanwhile is not settled yet.
+      await page.evaluate("new Promise(requestAnimationFrame)").catch((error: unknown) => {
+        if (!String(error).includes("because of a navigation")) throw error;
+        count += 1;
+      });
       return (wasIdle && count <= before) || undefined;
     });
   return { forbidden, settle, isIdle: (): boolean => pending.size === 0 };
