@@ -46,9 +46,10 @@ export function SignInPage({ entered, why, hasEnded }: Props) {
   const [isRecovering, setRecovering] = useState(false);
   const isConsole = location.pathname.startsWith("/admin");
   const form = isRecovering ? <AccountRecovery entered={entered} /> : <SignInForm entered={entered} />;
+  // The form hangs from the top. Centred, its button would move when the links below it arrive.
   return (
-    <Center mih="var(--quoin-screen-height)" p="md" component="main">
-      <Stack w="100%" maw={380} gap="lg">
+    <Center p="md" component="main">
+      <Stack w="100%" maw={380} gap="lg" pt="calc(50vh - 340px)">
         <EstablishmentMark size={56} isStacked as="h1" />
         {why !== undefined && !hasEnded && <SuccessAlert>{why}</SuccessAlert>}
         {hasEnded && (
