@@ -9,7 +9,7 @@ type LinkProps<Look> = Look &
     readonly onClick?: () => void;
   };
 
-/** Says whether the reader's role lacks the page at an address. */
+/** Says whether the signed-in user may not open the page at an address. */
 export const IsClosedContext = createContext<(address: string) => boolean>(() => false);
 
 /** A link to a page that the reader may not open is plain text. */

@@ -59,7 +59,7 @@ export function AccountsPage() {
         narrow={group === "here" && withoutGuests && !params.has("q") ? { withoutGuests } : narrow}
         empty={{ title: say(none), hint: say(`${none}.hint`) }}
         tools={
-          // The choice comes first and stands at the right, so that the button does not move it on any screen.
+          // Reversed, so that the refund button appears left of or below the filter, and does not move it.
           <Group gap="xs" style={{ flexDirection: "row-reverse" }}>
             <SegmentedControl
               style={{ flexWrap: "wrap" }}

@@ -46,7 +46,7 @@ export function SignInPage({ entered, why, hasEnded }: Props) {
   const [isRecovering, setRecovering] = useState(false);
   const isConsole = location.pathname.startsWith("/admin");
   const form = isRecovering ? <AccountRecovery entered={entered} /> : <SignInForm entered={entered} />;
-  // The form hangs from the top. Centred, its button would move when the links below it arrive.
+  // The form has a fixed distance from the top. If centred, its button would move when the links below it load.
   return (
     <Center p="md" component="main">
       <Stack w="100%" maw={380} gap="lg" pt="calc(50vh - 340px)">

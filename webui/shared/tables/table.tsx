@@ -472,7 +472,7 @@ function RowCells<Row>({ row, columns }: Pick<TableRowProps<Row>, "row" | "colum
   ));
 }
 
-/** A key typed into the filter leaves the rows as they are until the box has answered. */
+/** Memoised, so that typing in the filter does not render unchanged rows again. */
 const Cells = memo(RowCells) as typeof RowCells;
 
 /**

@@ -102,7 +102,7 @@ export function createSimulatedPrinters(
         async print(order, watcher) {
           const evidence = await device.print(order, watcher);
           const last = printer.sides.findLast(({ reference }) => reference === order.reference);
-          // The print's result must reach the books, even if its file cannot be shortened.
+          // If shortening fails, the file stays whole. Throwing here would lose the count of printed sides.
           if (last?.format === "application/pdf" && last.impression < order.expected.impressions)
             await dropSidesAfter(last, conversion).catch(() => undefined);
           return evidence;

@@ -7,7 +7,7 @@ import { until } from "../box-process.ts";
 /** Longer than the pages wait after a keystroke before they ask the box. */
 const quietAfterKeyMs = 200;
 
-/** This page has no form, and its hundreds of buttons only unfold texts. */
+/** The sweeps skip the API reference: it has no form, and its hundreds of buttons only expand text. */
 export const apiReference = "/admin/api";
 
 /** Reduces an address to its kind of page, so that one record of each list is opened, with each of its tabs. */

@@ -11,7 +11,7 @@ export interface Part {
   readonly frame?: ((word: string) => string) | undefined;
   /** Makes the word a button or a link. */
   readonly toWord?: ((label: string) => ReactNode) | undefined;
-  /** Set for a part that begins with a condition, which must not seem to belong to the part before it. */
+  /** Starts a new sentence. After a comma, the "if" of a rule would read as a condition of the quota before it. */
   readonly isSentence?: boolean;
   /** Set for a setting without effect, which is struck out. */
   readonly isVoid?: boolean;
