@@ -60,7 +60,7 @@ export function AccountsPage() {
         empty={{ title: say(none), hint: say(`${none}.hint`) }}
         tools={
           // Reversed, so that the refund button appears left of or below the filter, and does not move it.
-          <Group gap="xs" style={{ flexDirection: "row-reverse" }}>
+          <Group gap="xs" justify="flex-end" style={{ flexDirection: "row-reverse" }}>
             <SegmentedControl
               style={{ flexWrap: "wrap" }}
               withItemsBorders={false}

@@ -85,7 +85,11 @@ function PartText({
       {isFirst ? toUpperStart(before) : before}
       <span className={classes.unbroken}>
         {isVoid ? <s>{word}</s> : word}
-        {endsWithWord && end && <span className={classes.comma}>{end}</span>}
+        {endsWithWord && end && (
+          <span className={classes.comma} data-mark={end}>
+            {end}
+          </span>
+        )}
       </span>
       {after}
       {note && <span className={classes.loss}> ({note})</span>}
