@@ -1,5 +1,5 @@
 // The sign-in page of the portal and the console.
-import { Alert, Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
+import { Alert, Button, Card, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDoorExit } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SessionView } from "#features/sign-in/routes/session.ts";
@@ -11,6 +11,7 @@ import { LanguageChoice } from "../languages/language-choice.tsx";
 import { useWords } from "../languages/words.tsx";
 import { EstablishmentMark } from "../layout/establishment-mark.tsx";
 import { lazyComponent } from "../layout/lazy-component.tsx";
+import { LoneFrame } from "../layout/lone-frame.tsx";
 import { Hint, SuccessAlert } from "../layout/states.tsx";
 import { useApi } from "../queries.ts";
 import { TrustLink } from "../trust-link.tsx";
@@ -46,36 +47,33 @@ export function SignInPage({ entered, why, hasEnded }: Props) {
   const [isRecovering, setRecovering] = useState(false);
   const isConsole = location.pathname.startsWith("/admin");
   const form = isRecovering ? <AccountRecovery entered={entered} /> : <SignInForm entered={entered} />;
-  // The form has a fixed distance from the top. If centred, its button would move when the links below it load.
   return (
-    <Center p="md" component="main">
-      <Stack w="100%" maw={380} gap="lg" pt="calc(50vh - 340px)">
-        <EstablishmentMark size={56} isStacked as="h1" />
-        {why !== undefined && !hasEnded && <SuccessAlert>{why}</SuccessAlert>}
-        {hasEnded && (
-          <Alert color="yellow" icon={<IconDoorExit aria-hidden />} role="alert">
-            <Text fw={650}>{say("sign-in.ended")}</Text>
-            {why ?? say("sign-in.ended.hint")}
-          </Alert>
-        )}
-        <Card shadow="sm" p="lg">
-          {isReturning ? <SignInReturnStep entered={entered}>{form}</SignInReturnStep> : form}
-        </Card>
-        {!isConsole && <ForgotPassword />}
-        <Registration entered={entered} />
-        {!isConsole && <PublicLinks />}
-        {isConsole && (
-          <Button variant="subtle" color="gray" onClick={() => setRecovering(!isRecovering)}>
-            {say(isRecovering ? "recovery.back" : "recovery.lost")}
-          </Button>
-        )}
-        <Group justify="center">
-          <LanguageChoice />
-          <HelpLink place={isRecovering ? "what-to-do#password-lost" : "portal#sign-in"} />
-        </Group>
-        <TrustLink />
-      </Stack>
-    </Center>
+    <LoneFrame>
+      <EstablishmentMark size={56} isStacked as="h1" />
+      {why !== undefined && !hasEnded && <SuccessAlert>{why}</SuccessAlert>}
+      {hasEnded && (
+        <Alert color="yellow" icon={<IconDoorExit aria-hidden />} role="alert">
+          <Text fw={650}>{say("sign-in.ended")}</Text>
+          {why ?? say("sign-in.ended.hint")}
+        </Alert>
+      )}
+      <Card shadow="sm" p="lg">
+        {isReturning ? <SignInReturnStep entered={entered}>{form}</SignInReturnStep> : form}
+      </Card>
+      {!isConsole && <ForgotPassword />}
+      <Registration entered={entered} />
+      {!isConsole && <PublicLinks />}
+      {isConsole && (
+        <Button variant="subtle" color="gray" onClick={() => setRecovering(!isRecovering)}>
+          {say(isRecovering ? "recovery.back" : "recovery.lost")}
+        </Button>
+      )}
+      <Group justify="center">
+        <LanguageChoice />
+        <HelpLink place={isRecovering ? "what-to-do#password-lost" : "portal#sign-in"} />
+      </Group>
+      <TrustLink />
+    </LoneFrame>
   );
 }
 

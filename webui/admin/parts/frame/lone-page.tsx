@@ -1,11 +1,12 @@
 // A page that stands in place of the console: one card, with the logo and a title.
-import { Card, Center, Group, Stack, Title } from "@mantine/core";
+import { Card, Group, Stack, Title } from "@mantine/core";
 import type { ReactNode } from "react";
 import { Logo } from "#shared/layout/logo.tsx";
+import { LoneFrame } from "#shared/layout/lone-frame.tsx";
 
 export const LonePage = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
-  <Center mih="100dvh" p="md" component="main">
-    <Card p="lg" maw={480} w="100%">
+  <LoneFrame width={480}>
+    <Card p="lg">
       <Stack>
         <Group c="teal">
           <Logo size={36} />
@@ -16,5 +17,5 @@ export const LonePage = ({ title, children }: { readonly title: string; readonly
         {children}
       </Stack>
     </Card>
-  </Center>
+  </LoneFrame>
 );
