@@ -11,8 +11,9 @@ export function AdvancedSection({
   readonly children: ReactNode;
 }) {
   const { say } = useWords();
+  // An animated section loses the state of its fields when the system's setting for reduced motion changes.
   return (
-    <Accordion variant="separated" chevronPosition="left">
+    <Accordion variant="separated" chevronPosition="left" transitionDuration={0}>
       <Accordion.Item value="advanced">
         <Accordion.Control>{title ?? say("settings.advanced")}</Accordion.Control>
         <Accordion.Panel>
