@@ -161,6 +161,7 @@ const site: Site = {
   printerPort: ports.printer,
   paper: printer.paper,
   say,
+  missedBounds: [],
   image,
 };
 
@@ -233,7 +234,9 @@ async function useBox(): Promise<void> {
 
 try {
   await (values.guide ? followGuide(site) : useBox());
-  say("everything works");
+  const missed = site.missedBounds.join("; ");
+  say(missed === "" ? "everything works" : `every step works, but a bound is missed: ${missed}`);
+  if (missed !== "") process.exitCode = 1;
 } catch (error) {
   console.log((await site.machine.console()).slice(-6000));
   console.error(error);

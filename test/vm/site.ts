@@ -28,6 +28,7 @@ export interface Site {
   readonly image: string;
   readonly folder: string;
   readonly say: (text: string) => void;
+  readonly missedBounds: string[];
 }
 
 /**
@@ -81,7 +82,7 @@ const maxIdleBytes = 200e6;
 /** An emulated processor takes its time over that, so the box is asked several times. */
 const idleChecks = { count: 4, everyMs: 30_000 };
 
-export async function claim({ box, say }: Site): Promise<void> {
+export async function claim({ box, say, missedBounds }: Site): Promise<void> {
   await box.sendRequest("POST /api/v1/setup", { code: stickCode, login: "ada", name: "Ada", password });
   const readMemory = async (): Promise<number> =>
     (await box.sendRequest<{ memoryBytes: number }>("GET /api/v1/status")).memoryBytes;
@@ -92,8 +93,9 @@ export async function claim({ box, say }: Site): Promise<void> {
     await clock.sleep(idleChecks.everyMs);
     idle = await readMemory();
   }
-  assert.ok(idle <= maxIdleBytes, `${format(idle)} when idle`);
   say(`idle, it uses ${format(idle)}`);
+  // The remaining steps do not depend on this bound, so the trial fails only after them.
+  if (idle > maxIdleBytes) missedBounds.push(`${format(idle)} when idle, over ${format(maxIdleBytes)}`);
 }
 
 /**
