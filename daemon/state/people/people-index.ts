@@ -111,7 +111,6 @@ class Person implements Record<PeopleColumn, string | number> {
   joined = false;
   owed = false;
   guest = false;
-  activityUnasked = false;
   /** Serial number of the last search that matched this person. */
   foundBy = 0;
   /** The block of the search index that holds this person's search text. */
@@ -156,6 +155,8 @@ export class PeopleIndex {
   readonly byRevoked = new IdsByName();
   readonly #people = new Map<UserId, Person>();
   readonly #closedPeople = new Set<Person>();
+  /** Who is not asked which activity pays. The list of people asks for them at every change. */
+  readonly #unasked = new Set<Person>();
   readonly #closedByLogin = new IdsByName();
   /** Users who are leaving, or who have an expiry date. */
   readonly #expiring = new Set<UserId>();
@@ -221,6 +222,8 @@ export class PeopleIndex {
     this.#people.set(user.id, person);
     if (person.closed) this.#closedPeople.add(person);
     else this.#closedPeople.delete(person);
+    if (isActivityUnasked(user)) this.#unasked.add(person);
+    else this.#unasked.delete(person);
     if (!user.closed && (user.endsAt !== undefined || user.leavingSince !== undefined))
       this.#expiring.add(user.id);
     else this.#expiring.delete(user.id);
@@ -246,6 +249,7 @@ export class PeopleIndex {
     this.#people.delete(id);
     this.#idsByReach.clear();
     this.#closedPeople.delete(person);
+    this.#unasked.delete(person);
     this.#closedByLogin.delete(person.login, id);
     this.#byEmail.delete(person.email, id);
   }
@@ -377,17 +381,14 @@ export class PeopleIndex {
     this.#searchSerial++;
     const found: Person[] = [];
     const memberships = unit && this.labels.findInUnit(unit, nesting);
-    for (const person of words.length > 0
-      ? this.#search(words, inDetails, also)
-      : closed
-        ? this.#closedPeople
-        : this.#people.values()) {
+    const candidates = closed ? this.#closedPeople : activityUnasked ? this.#unasked : this.#people.values();
+    for (const person of words.length > 0 ? this.#search(words, inDetails, also) : candidates) {
       if (
         person.closed !== (closed ?? person.closed) ||
         person.joined ||
         (!person.owed && (owed || person.login === "")) ||
         (person.guest ? withoutGuests : guests) ||
-        (activityUnasked && !person.activityUnasked) ||
+        (activityUnasked && !this.#unasked.has(person)) ||
         memberships?.has(person.membership) === false ||
         !isLabelWithin(person.membership, within) ||
         test?.(person) === false
@@ -471,7 +472,6 @@ export class PeopleIndex {
       closed: user.closed,
       joined: user.joinedTo !== undefined,
       guest: user.kind === "guest",
-      activityUnasked: isActivityUnasked(user),
       owed: account !== undefined && ownBalance(account) !== 0,
       email,
       mailbox: mailbox === email ? email : mailbox, // one string in memory where they are equal

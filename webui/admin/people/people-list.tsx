@@ -158,7 +158,8 @@ export function PeopleList({ narrow, seldom, actions, ...table }: Props) {
   const done = (): void => selection.select(new Set());
   return (
     <>
-      {mayAct && <ActProgress />}
+      {/* Its request waits for the rows, which it would delay. */}
+      {mayAct && rows && <ActProgress />}
       <ProblemNotice error={selectionError} />
       <DataTable
         {...table}

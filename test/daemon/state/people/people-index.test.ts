@@ -19,9 +19,10 @@ interface SamplePerson {
   readonly limited: boolean;
   readonly closed: boolean;
   readonly balance: number;
+  readonly isUnasked?: boolean;
 }
 
-const userOf = ({ n, name, department, groups, limited, closed }: SamplePerson): User => ({
+const userOf = ({ n, name, department, groups, limited, closed, isUnasked }: SamplePerson): User => ({
   id: `u-${n}` as UserId,
   realm: "local",
   login: `login${n % 7}`,
@@ -31,6 +32,7 @@ const userOf = ({ n, name, department, groups, limited, closed }: SamplePerson):
   cards: [],
   closed,
   ...defined({ department, groups }),
+  ...(isUnasked && { activities: ["choir", "chess"] }),
 });
 const put = (index: PeopleIndex, someone: SamplePerson): void => {
   const user = userOf(someone);
@@ -45,6 +47,7 @@ const someone = fc.record({
   limited: fc.boolean(),
   closed: fc.boolean(),
   balance: fc.constantFrom(0, 5, 7),
+  isUnasked: fc.boolean(),
 });
 
 /** Reads all pages of a query. */
@@ -69,7 +72,8 @@ test("paging through the user list returns exactly the users that fit the search
       fc.boolean(),
       fc.constantFrom("", "amelie", "ame bru", "LOGIN3 3b", "buro", "staff"),
       fc.integer({ min: 1, max: 9 }),
-      (acts, sort, down, closed, search, limit) => {
+      fc.boolean(),
+      (acts, sort, down, closed, search, limit, activityUnasked) => {
         const index = new PeopleIndex();
         const now = new Map<number, SamplePerson>();
         for (const [at, act] of acts.entries()) {
@@ -92,7 +96,7 @@ test("paging through the user list returns exactly the users that fit the search
             role: 0,
           })[sort];
         const wanted = [...now.values()]
-          .filter((one) => one.closed === closed)
+          .filter((one) => one.closed === closed && (!activityUnasked || one.isUnasked))
           .filter((one) => {
             const searchText = foldForSearch(
               `${userOf(one).login}\t${one.name}\t${one.department ?? ""}\t${one.groups?.join(", ") ?? ""}`,
@@ -102,7 +106,7 @@ test("paging through the user list returns exactly the users that fit the search
           .map((one) => ({ key: keyOf(one), id: `u-${one.n}` }))
           .sort((a, b) => (a.key === b.key ? (a.id < b.id ? -1 : 1) : a.key < b.key ? -1 : 1))
           .map(({ id }) => id);
-        const found = readAllPages(index, { sort, down, words, closed, limit });
+        const found = readAllPages(index, { sort, down, words, closed, limit, activityUnasked });
         assert.deepEqual(found.ids, down ? wanted.reverse() : wanted);
         assert.deepEqual([...found.totals], [wanted.length], "each page knows how many there are");
       },
