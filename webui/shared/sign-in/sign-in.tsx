@@ -1,5 +1,5 @@
 // The sign-in page of the portal and the console.
-import { Alert, Button, Card, Group, Stack, Text, Title } from "@mantine/core";
+import { Alert, Button, Card, Group, Text, Title } from "@mantine/core";
 import { IconDoorExit } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SessionView } from "#features/sign-in/routes/session.ts";
