@@ -155,7 +155,7 @@ export class PeopleIndex {
   readonly byRevoked = new IdsByName();
   readonly #people = new Map<UserId, Person>();
   readonly #closedPeople = new Set<Person>();
-  /** Who is not asked which activity pays. The list of people asks for them at every change. */
+  /** People with several activities who are not asked which one pays. The console reads this often. */
   readonly #unasked = new Set<Person>();
   readonly #closedByLogin = new IdsByName();
   /** Users who are leaving, or who have an expiry date. */

@@ -158,7 +158,7 @@ export function PeopleList({ narrow, seldom, actions, ...table }: Props) {
   const done = (): void => selection.select(new Set());
   return (
     <>
-      {/* Its request waits for the rows, which it would delay. */}
+      {/* Shown only once the rows are there, because its own request would delay them. */}
       {mayAct && rows && <ActProgress />}
       <ProblemNotice error={selectionError} />
       <DataTable

@@ -219,7 +219,7 @@ export class FormTrial {
     const stored = await this.#page.evaluate<string>("JSON.stringify([sessionStorage, localStorage])");
     if (stored.includes(goodValues["password"] ?? "")) report("a password is stored");
     if (!filled.fields.some(isKept)) return;
-    // A phone that saves its battery asks for less motion. That must not draw the form anew.
+    // Switch the system's reduced-motion setting off and on, which must not clear the form.
     for (const reducedMotion of ["no-preference", "reduce"] as const) {
       await this.#page.emulateMedia({ reducedMotion });
       await this.#page.evaluate("new Promise(requestAnimationFrame)");

@@ -11,7 +11,7 @@ export function AdvancedSection({
   readonly children: ReactNode;
 }) {
   const { say } = useWords();
-  // An animated section loses the state of its fields when the system's setting for reduced motion changes.
+  // No animation: with one, Mantine remounts and so clears the fields when the reduced-motion setting changes.
   return (
     <Accordion variant="separated" chevronPosition="left" transitionDuration={0}>
       <Accordion.Item value="advanced">
