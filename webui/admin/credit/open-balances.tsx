@@ -196,7 +196,6 @@ interface PeopleTableProps<Row>
 /** People with an amount each. Its value is the ids of those who are ticked. */
 function PeopleTable<Row extends Person>({ value, change, standingOf, ...table }: PeopleTableProps<Row>) {
   const { say } = useWords();
-  const label = (id: string): string => table.rows?.find((row) => row.id === id)?.name ?? id;
   const columns: Column<Row>[] = [
     { key: "name", head: say("payments.person"), text: ({ name }) => name },
     { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
@@ -209,7 +208,7 @@ function PeopleTable<Row extends Person>({ value, change, standingOf, ...table }
       {...table}
       columns={columns}
       keyOf={({ id }) => id}
-      selection={{ selected: value, select: change, label }}
+      selection={{ selected: value, select: change, label: ({ name }) => name }}
     />
   );
 }

@@ -21,10 +21,7 @@ export function JobTable({ which, actions, totals, ...table }: Props) {
   const mayChange = usePermissions()("jobs.change");
   const [selected, select] = useState<ReadonlySet<string>>(new Set());
   const chosen = table.rows?.filter(({ id }) => selected.has(id)) ?? [];
-  const label = (id: string): string => {
-    const job = table.rows?.find((each) => each.id === id);
-    return say("admin.job.choose", { title: job ? formatJobTitle(words, job) : id });
-  };
+  const label = (job: JobView): string => say("admin.job.choose", { title: formatJobTitle(words, job) });
   const { total = 0, rows = [] } = table;
   const isCapped = total > rows.length;
   const sumUp = (found: readonly JobView[]) => {

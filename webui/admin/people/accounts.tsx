@@ -56,7 +56,7 @@ export function AccountsPage() {
       </PageHead>
       <ActivityOffer />
       <PeopleList
-        narrow={group === "here" && withoutGuests && !params.has("q") ? { withoutGuests } : narrow}
+        narrow={group === "here" && withoutGuests ? { withoutGuests } : narrow}
         empty={{ title: say(none), hint: say(`${none}.hint`) }}
         tools={
           // Reversed, so that the refund button appears left of or below the filter, and does not move it.

@@ -63,22 +63,19 @@ type UserScope = Pick<
   | "activity"
 >;
 
+/** A search also finds the guests that the list leaves out. */
+const toQuery = ({ search, narrow }: AccountFilter) =>
+  search === "" ? narrow : { ...narrow, withoutGuests: false, search };
+
 const fetchUserPage = (
-  { search, sort, narrow }: AccountFilter,
+  userFilter: AccountFilter,
   after: string | undefined,
   limit: number,
   signal?: AbortSignal,
 ) =>
   callApi("GET /api/v1/users", {
     ...(signal ? { signal } : {}),
-    query: {
-      limit,
-      standing: true,
-      ...narrow,
-      sort,
-      ...(search === "" ? {} : { search }),
-      ...defined({ after }),
-    },
+    query: { limit, standing: true, ...toQuery(userFilter), sort: userFilter.sort, ...defined({ after }) },
   });
 
 /**
@@ -154,7 +151,6 @@ export function PeopleList({ narrow, seldom, actions, ...table }: Props) {
     rows,
     isStale || hasNextPage ? () => fetchMatches({ ...userFilter, search: toSearch(filter) }) : undefined,
   );
-  const nameOf = (id: string): string => rows?.find((user) => user.id === id)?.name ?? id;
   const done = (): void => selection.select(new Set());
   return (
     <>
@@ -173,7 +169,7 @@ export function PeopleList({ narrow, seldom, actions, ...table }: Props) {
           : {
               selection: {
                 ...selection,
-                label: (id: string) => say("acts.users.choose", { name: nameOf(id) }),
+                label: ({ name }: UserView) => say("acts.users.choose", { name }),
                 summary: chosen.length > 0 ? describeSelection(words, chosen) : "",
                 actions: (
                   <UserActions chosen={chosen} done={done}>
@@ -204,8 +200,8 @@ async function fetchAllUsers(userFilter: AccountFilter): Promise<UserView[]> {
   return pages.flatMap(({ users }) => users);
 }
 
-async function fetchMatches({ search, narrow }: AccountFilter): Promise<readonly MatchedUser[]> {
-  const query = { ...narrow, all: true, limit: 1, ...(search === "" ? {} : { search }) };
+async function fetchMatches(userFilter: AccountFilter): Promise<readonly MatchedUser[]> {
+  const query = { ...toQuery(userFilter), all: true, limit: 1 };
   return (await callApi("GET /api/v1/users", { query })).all ?? [];
 }
 

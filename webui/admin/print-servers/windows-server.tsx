@@ -83,7 +83,7 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
         rows={queues}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.queues.none"), hint: "" }}
-        selection={{ selected, select: setSelected, label: (name) => name }}
+        selection={{ selected, select: setSelected, label: ({ name }) => name }}
       />
       {lpdPort === undefined && (
         <Alert color="yellow">

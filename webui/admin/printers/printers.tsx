@@ -50,7 +50,7 @@ export function PrintersPage() {
   const selection = {
     selected,
     select,
-    label: (name: string) => say("printers.choose", { name: words.printerName(name) }),
+    label: ({ name }: { readonly name: string }) => say("printers.choose", { name: words.printerName(name) }),
     actions: <TickedPrinterActions printers={ticked} done={() => select(new Set())} />,
   };
   if (aside.open !== undefined) {

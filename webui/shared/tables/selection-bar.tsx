@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import { useWords } from "../languages/words.tsx";
 import classes from "./table.module.css";
 
-export interface Selection {
+export interface Selection<Row> {
   readonly selected: ReadonlySet<string>;
   readonly select: (keys: ReadonlySet<string>) => void;
   /** Selects every match, where that is more than the rows on the page. */
@@ -11,7 +11,7 @@ export interface Selection {
   /** The matches are still being fetched, so that an action would reach only some of them. */
   readonly isPending?: boolean;
   /** Label of a row's checkbox: "Select essay.pdf". */
-  readonly label: (key: string) => string;
+  readonly label: (row: Row) => string;
   /** Names what is selected. Without it, the bar gives the number of rows. */
   readonly summary?: string;
   /** The bar's buttons, none of which may use the filled style. Without them the table has no bar. */
@@ -22,11 +22,11 @@ export interface Selection {
  * The buttons are drawn at the first selection. From then on they are hidden instead of removed, so that a drawer
  * opened from them stays open when the selected rows go.
  */
-export function SelectionBar({
+export function SelectionBar<Row>({
   selection,
   keys,
 }: {
-  readonly selection: Selection;
+  readonly selection: Selection<Row>;
   readonly keys: readonly string[];
 }) {
   const { say } = useWords();

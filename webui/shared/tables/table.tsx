@@ -1,22 +1,9 @@
 // The table component used for every list in the console, with filter, sorting, column choice, CSV export and
 // a card layout on phones. The filter, sort order and hidden columns are kept in the URL.
-import {
-  ActionIcon,
-  Button,
-  Checkbox,
-  Group,
-  Menu,
-  Skeleton,
-  Stack,
-  Table,
-  Text,
-  Tooltip,
-  UnstyledButton,
-  VisuallyHidden,
-} from "@mantine/core";
+import { ActionIcon, Button, Checkbox, Group, Menu, Skeleton, Stack, Text, Tooltip } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
-import { IconArrowDown, IconArrowUp, IconColumns3, IconDownload, IconSearch } from "@tabler/icons-react";
-import { memo, type ReactNode, use, useMemo, useState } from "react";
+import { IconColumns3, IconDownload, IconSearch } from "@tabler/icons-react";
+import { type ReactNode, use, useMemo, useState } from "react";
 import { Link } from "wouter";
 import { containsAllWords, foldForSearch } from "#words/index.ts";
 import { downloadCsv } from "../download.ts";
@@ -25,11 +12,11 @@ import { type HintedKey, useWords, type Words } from "../languages/words.tsx";
 import { EmptyState } from "../layout/empty.tsx";
 import { PageTitleContext } from "../layout/page-title.ts";
 import { Hint, LoadError } from "../layout/states.tsx";
-import { SteadyRows } from "../layout/steady-rows.tsx";
 import { type Column, completeColumn, type FullColumn } from "./columns.tsx";
 import { toCsv } from "./csv.ts";
 import { type Selection, SelectionBar } from "./selection-bar.tsx";
 import classes from "./table.module.css";
+import { TableGrid } from "./table-grid.tsx";
 import { collatorOf, type TableView, useTableView } from "./table-view.ts";
 
 export type { Column };
@@ -49,7 +36,7 @@ export interface TableProps<Row> {
   readonly isUrgent?: (row: Row) => boolean;
   readonly empty: HintedKey | { readonly title: string; readonly hint: ReactNode };
   readonly tools?: ReactNode;
-  readonly selection?: Selection;
+  readonly selection?: Selection<Row>;
   /**
    * Set this if the table's rows are filtered, sorted and paged by the box instead of the browser. `all`
    * fetches every row, `more` fetches the next page, and `total` is the number of matching rows.
@@ -73,7 +60,7 @@ const pageSize = 200;
 /** Table with its toolbar. It filters and sorts the rows itself unless `partial` is set. */
 export function DataTable<Row>(props: TableProps<Row>) {
   const pageTitle = use(PageTitleContext);
-  const { name = pageTitle, rows, error, keyOf, isUrgent, empty, selection, partial, search } = props;
+  const { name = pageTitle, rows, error, keyOf, empty, selection, partial, search } = props;
   const columns = useResponsiveColumns(props.columns);
   const { say, language } = useWords();
   const view = useTableView();
@@ -99,36 +86,18 @@ export function DataTable<Row>(props: TableProps<Row>) {
       {found === undefined && <Skeleton h={220} />}
       {found?.length === 0 && (view.filter === "" ? <NoRows empty={empty} /> : <NoRows empty="table.none" />)}
       {found !== undefined && found.length > 0 && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
-        <section className={classes.frame} aria-label={name} tabIndex={0}>
-          <Table
-            className={classes.table}
-            highlightOnHover
-            verticalSpacing={2}
-            horizontalSpacing="clamp(6px, 0.7vw, 12px)"
-          >
-            <HeaderRow columns={shownColumns} view={view} keys={found.map(keyOf)} selection={selection} />
-            <SteadyRows as="tbody">
-              {(partial ? found : found.slice(0, limit)).map((row) => (
-                <TableRow
-                  key={keyOf(row)}
-                  row={row}
-                  selection={selection}
-                  of={keyOf(row)}
-                  columns={shownColumns}
-                  isUrgent={isUrgent?.(row) ?? false}
-                />
-              ))}
-              {props.sumUp && (
-                <SumRow
-                  columns={shownColumns}
-                  cells={props.sumUp(found)}
-                  hasTicks={selection !== undefined}
-                />
-              )}
-            </SteadyRows>
-          </Table>
-        </section>
+        <TableGrid
+          name={name}
+          columns={shownColumns}
+          rows={found}
+          limit={partial ? undefined : limit}
+          keyOf={keyOf}
+          isUrgent={props.isUrgent}
+          sumUp={props.sumUp}
+          selection={selection}
+          view={view}
+          isDeferred={partial !== undefined}
+        />
       )}
       <RowCount
         shown={partial ? found?.length : Math.min(found?.length ?? 0, limit)}
@@ -143,31 +112,6 @@ export function DataTable<Row>(props: TableProps<Row>) {
         </Button>
       )}
     </Stack>
-  );
-}
-
-function SumRow<Row>({
-  columns,
-  cells,
-  hasTicks,
-}: {
-  readonly hasTicks: boolean;
-  readonly columns: readonly FullColumn<Row>[];
-  readonly cells: Readonly<Record<string, ReactNode>>;
-}) {
-  return (
-    <tr className={classes.row}>
-      {hasTicks && <td className={classes.check} />}
-      {columns.map(({ key, head, figures }, index) => (
-        <td
-          key={key}
-          data-head={head}
-          className={figures ? classes.figures : index === 0 ? classes.first : ""}
-        >
-          {key in cells && <b>{cells[key]}</b>}
-        </td>
-      ))}
-    </tr>
   );
 }
 
@@ -354,143 +298,6 @@ function ColumnMenu<Row>({
   );
 }
 
-interface HeaderRowProps<Row> {
-  readonly columns: readonly FullColumn<Row>[];
-  readonly view: TableView;
-  readonly keys: readonly string[];
-  readonly selection: Selection | undefined;
-}
-
-function HeaderRow<Row>({ columns, view, keys, selection }: HeaderRowProps<Row>) {
-  const { say } = useWords();
-  const areAllSelected = selection !== undefined && keys.every((key) => selection.selected.has(key));
-  return (
-    <Table.Thead>
-      <Table.Tr>
-        {selection && (
-          <Table.Th w={40}>
-            <Checkbox
-              size="xs"
-              radius={4}
-              aria-label={say("table.all")}
-              checked={areAllSelected}
-              indeterminate={!areAllSelected && selection.selected.size > 0}
-              onChange={() =>
-                selection.selectAll && !areAllSelected
-                  ? selection.selectAll()
-                  : selection.select(new Set(areAllSelected ? [] : keys))
-              }
-            />
-          </Table.Th>
-        )}
-        {columns.map(({ key, head, figures, act, unsorted }) => {
-          if (act)
-            return (
-              <Table.Th key={key} w={40}>
-                <VisuallyHidden>{head}</VisuallyHidden>
-              </Table.Th>
-            );
-          if (unsorted)
-            return (
-              <Table.Th key={key} ta={figures ? "right" : "left"} data-figures={figures}>
-                {head}
-              </Table.Th>
-            );
-          const sorted = view.sort?.key === key ? (view.sort.down ? "descending" : "ascending") : undefined;
-          return (
-            <Table.Th key={key} ta={figures ? "right" : "left"} aria-sort={sorted} data-figures={figures}>
-              <UnstyledButton className={classes.head} onClick={() => view.sortBy(key)}>
-                {head}
-                {sorted === "ascending" && <IconArrowUp size={14} aria-hidden />}
-                {sorted === "descending" && <IconArrowDown size={14} aria-hidden />}
-              </UnstyledButton>
-            </Table.Th>
-          );
-        })}
-      </Table.Tr>
-    </Table.Thead>
-  );
-}
-
-interface TableRowProps<Row> {
-  readonly row: Row;
-  readonly of: string;
-  readonly columns: readonly FullColumn<Row>[];
-  readonly selection: Selection | undefined;
-  readonly isUrgent: boolean;
-}
-
-function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<Row>) {
-  const selected = selection?.selected.has(of) ?? false;
-  const toggle = (): void => {
-    const nextSelection = new Set(selection?.selected);
-    if (!nextSelection.delete(of)) nextSelection.add(of);
-    selection?.select(nextSelection);
-  };
-  const changed = useChangeHighlight(row, columns);
-  // Use plain elements, because fifty rows of Mantine components take as long to render as the rest of the
-  // page.
-  return (
-    <tr
-      className={classes.row}
-      data-selected={selected || undefined}
-      data-changed={changed}
-      data-urgent={isUrgent || undefined}
-    >
-      {selection && (
-        <td className={classes.check}>
-          <label className={classes.corner}>
-            <input
-              type="checkbox"
-              className={classes.box}
-              aria-label={selection.label(of)}
-              checked={selected}
-              onChange={toggle}
-            />
-          </label>
-        </td>
-      )}
-      <Cells row={row} columns={columns} />
-    </tr>
-  );
-}
-
-function RowCells<Row>({ row, columns }: Pick<TableRowProps<Row>, "row" | "columns">): ReactNode {
-  return columns.map(({ key, head, text, show, isUsual, figures, strong, act }, index) => (
-    <td
-      key={key}
-      data-head={act ? undefined : head}
-      className={[
-        figures ? classes.figures : "",
-        strong ? classes.strong : "",
-        act ? classes.act : "",
-        index === 0 ? classes.first : "",
-      ].join(" ")}
-    >
-      {isUsual?.(row) ? null : show ? show(row) : <CellText>{text(row)}</CellText>}
-    </td>
-  ));
-}
-
-/** Memoised, so that typing in the filter does not render unchanged rows again. */
-const Cells = memo(RowCells) as typeof RowCells;
-
-/**
- * Returns a value that alternates whenever a table row's text changes, which restarts the row's CSS
- * highlight. A change of language or of columns does not trigger the highlight.
- */
-function useChangeHighlight<Row>(
-  row: Row,
-  columns: readonly FullColumn<Row>[],
-): "once" | "again" | undefined {
-  const [previous, setPrevious] = useState<{ row: Row; turn?: "once" | "again" }>({ row });
-  if (previous.row === row) return previous.turn;
-  const hasChanged = columns.some(({ text }) => text(row) !== text(previous.row));
-  const turn = hasChanged ? (previous.turn === "once" ? "again" : "once") : previous.turn;
-  setPrevious({ row, ...(turn ? { turn } : {}) });
-  return turn;
-}
-
 /** Link from a table row to the page of the item that the row shows. */
 export function RowLink({
   to,
@@ -505,14 +312,5 @@ export function RowLink({
     <Link href={to} className={classes.link} dir="auto" data-line-clamp data-quiet={quiet || undefined}>
       {children}
     </Link>
-  );
-}
-
-/** Text of a cell, clamped to two lines. An empty text renders nothing rather than a blank line. */
-function CellText({ children }: { readonly children: string }) {
-  return children === "" ? null : (
-    <p className={classes.said} dir="auto">
-      {children}
-    </p>
   );
 }
