@@ -2,7 +2,8 @@
 
 import "#shared/layout/root.tsx"; // First, because styles apply in the order of their imports.
 import type { ReactNode } from "react";
-import { Route, Switch, useRoute, useSearchParams } from "wouter";
+import { Route, Switch, useRoute } from "wouter";
+import { useAddressParam } from "#shared/address.ts";
 import { useWords } from "#shared/languages/words.tsx";
 import { lazySection } from "#shared/layout/lazy-section.tsx";
 import { renderApp } from "#shared/layout/root.tsx";
@@ -23,11 +24,11 @@ const SetupWizard = lazySection(() => import("./first-run/wizard.tsx").then((fil
 /** Requires sign-in. A join or a restore replaces all accounts, so the sign-in page then says which apply. */
 function ConsoleSignIn({ children }: { readonly children: ReactNode }) {
   const { say } = useWords();
-  const [search] = useSearchParams();
+  const isRestored = useAddressParam("restored") !== null;
   const [isInWizard] = useRoute("/admin/first-run/*?");
-  const afterJoin = search.has("joined") ? say("boxes.join.done") : undefined;
+  const afterJoin = useAddressParam("joined") === null ? undefined : say("boxes.join.done");
   return (
-    <SignedIn expectsRestarts={isInWizard} why={search.has("restored") ? say("restore.sign-in") : afterJoin}>
+    <SignedIn expectsRestarts={isInWizard} why={isRestored ? say("restore.sign-in") : afterJoin}>
       {children}
     </SignedIn>
   );

@@ -1,8 +1,13 @@
 // Keeps a page's filters in its address, so that a shared link shows the same.
 import { useSearchParams } from "wouter";
+import { useLocationProperty } from "wouter/use-browser-location";
 import type { Bound } from "./forms/form.tsx";
 
 type Change = Readonly<Record<string, string | null | undefined>>;
+
+/** Reads one parameter. A change of another one, such as each key in a filter, does not render the caller again. */
+export const useAddressParam = (name: string): string | null =>
+  useLocationProperty(() => new URLSearchParams(location.search).get(name));
 
 export function useAddressParams() {
   const [params, setParams] = useSearchParams();

@@ -1,6 +1,6 @@
 // Finds the till at which the signed-in cashier works.
-import { useSearchParams } from "wouter";
 import type { TillView } from "#features/tills/routes.ts";
+import { useAddressParam } from "#shared/address.ts";
 import { useApi } from "#shared/queries.ts";
 import { useSession } from "#shared/sign-in/session.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -12,12 +12,12 @@ import { usePermissions } from "../parts/permissions.tsx";
 export function useTills(isNeeded = true) {
   const { login } = useSession();
   const may = usePermissions();
-  const [search] = useSearchParams();
+  const chosen = useAddressParam("till");
   const { data, error, isLoading } = useApi("GET /api/v1/tills", { enabled: isNeeded });
   const isUsable = ({ open }: TillView): boolean => !open || open.by === login || may("money.correct");
   const localTills = data?.tills.filter(({ automatic, here }) => here && !automatic) ?? [];
   const till =
-    localTills.find(({ name }) => name === search.get("till")) ??
+    localTills.find(({ name }) => name === chosen) ??
     localTills.find(({ open }) => open?.by === login) ??
     localTills.find(isUsable) ??
     localTills[0];
