@@ -155,3 +155,19 @@ test("ticked printers get one change, and the tick at the top takes 600 people",
   await page.getByText(words("unit.joined", { n: 600, unit: "choir" })).waitFor();
   assert.equal((await mustRequest(socket, "GET groups/choir")).members, 600);
 });
+
+test("the list of people shows the progress of an action, but does not move for that of a preview", {
+  skip,
+  timeout,
+}, async () => {
+  const { page } = await consoleOn("/admin/queues");
+  const running = { done: 1, total: 2, isPreview: true };
+  await page.route("**/api/v1/progress", (route) => route.fulfill({ json: { running } }));
+  await page.locator('nav a[href="/admin/accounts"]').first().click();
+  // The page asks again only once it has drawn the first answer.
+  for (const _ of [1, 2]) await page.waitForResponse("**/api/v1/progress");
+  assert.equal(await page.getByText(words("acts.progress.preview", running)).count(), 0);
+  running.isPreview = false;
+  await page.getByText(words("acts.progress", running)).waitFor();
+  await page.unrouteAll({ behavior: "wait" });
+});

@@ -6,15 +6,21 @@ import { useApi } from "#shared/queries.ts";
 
 const pollMs = 1_000;
 
-/** `isExpected` says that a request is on its way which is no action, such as a preview. */
-export function ActProgress({ isExpected = false }: { readonly isExpected?: boolean }) {
+interface Props {
+  /** A request is on its way which is no action, such as a preview. */
+  readonly isExpected?: boolean;
+  /** Set outside the drawer that asks for previews. There the bar would outlast the drawer, and move the page as it goes. */
+  readonly withoutPreviews?: boolean;
+}
+
+export function ActProgress({ isExpected = false, withoutPreviews = false }: Props) {
   const { say } = useWords();
   const isActing = useIsMutating() > 0;
   const { data } = useApi("GET /api/v1/progress", {
     refetchInterval: ({ state }) => (isExpected || isActing || state.data?.running ? pollMs : false),
     meta: { isCostly: () => true },
   });
-  if (!data?.running) return null;
+  if (!data?.running || (withoutPreviews && data.running.isPreview)) return null;
   const { done, total, isPreview } = data.running;
   const sentence = say(isPreview ? "acts.progress.preview" : "acts.progress", { done, total });
   return (

@@ -155,7 +155,7 @@ export function PeopleList({ narrow, seldom, actions, ...table }: Props) {
   return (
     <>
       {/* Shown only once the rows are there, because its own request would delay them. */}
-      {mayAct && rows && <ActProgress />}
+      {mayAct && rows && <ActProgress withoutPreviews />}
       <ProblemNotice error={selectionError} />
       <DataTable
         {...table}
