@@ -121,7 +121,13 @@ async function useVisitorPages(visit: Visit): Promise<void> {
 async function useConsole(visit: Visit): Promise<void> {
   const { thumb, language } = visit;
   const { page } = thumb.window;
-  await enter(visit, "/admin/cash-desk", "desk");
+  // While the till is closed, a newcomer's payment has one more step.
+  await enter(visit, "/admin/accounts?add=1", "desk");
+  await thumb.tapOn(page.getByRole("button", { name: say(language, "settings.advanced") }));
+  await thumb.tapOn(page.getByLabel(say(language, "admin.accounts.first-credit")));
+  for (const origin of ["origin.offered", "origin.taken"] as const)
+    await thumb.tapOn(page.getByRole("radio", { name: say(language, origin) }));
+  await enter(visit, "/admin/cash-desk");
   await thumb.tapOn(page.getByRole("button", { name: say(language, "till.open.act") }));
   await page.getByLabel(/^(Carte, nom|Card, name)/).fill("amelie");
   await page.keyboard.press("Enter");

@@ -1,6 +1,6 @@
 // The one way in which a form outside the cash desk takes a payment. Where this box has a till, the money goes into
 // it, unless the cashier chooses otherwise.
-import { Button, Group, Input, SegmentedControl, Stack } from "@mantine/core";
+import { Alert, Button, Group, Input, SegmentedControl, Stack } from "@mantine/core";
 import { useState } from "react";
 import { useWords } from "#shared/languages/words.tsx";
 import { useSession } from "#shared/sign-in/session.tsx";
@@ -55,10 +55,11 @@ export function TillStep({ payment, place }: Props & { readonly place: "before" 
   );
 }
 
-/** Names the till, and asks how the person pays. */
+/** Names the till, and asks how the person pays. If it can't be used, points to `TillStep`, which may be a screen away. */
 export function PayFormInput({ payment: { till, paidAt, setForm } }: Props) {
   const { say, optionsOf } = useWords();
-  if (!till || !paidAt) return null;
+  if (!till) return null;
+  if (!paidAt) return <Alert color="yellow">{say("till.offer.below", { name: till.title })}</Alert>;
   return (
     <Input.Wrapper label={say("till.named", { name: till.title })} labelElement="div">
       <SegmentedControl

@@ -6,6 +6,7 @@ export const cashDesk = {
   "till.choose": "Till",
   "till.named": "Till “{name}”",
   "till.offer.closed": "The till “{name}” is closed. Open it to take this payment.",
+  "till.offer.below": "You haven't opened the till “{name}”. Choose below how to take this payment.",
   "till.outside": "Take payment outside the till",
   "till.none": "No till at this box yet",
   "till.none.hint": "An administrator adds one on this page.",

@@ -9,6 +9,8 @@ export const cashDesk: Translation<typeof english> = {
   "till.choose": "Caisse",
   "till.named": "Caisse « {name} »",
   "till.offer.closed": "La caisse « {name} » est fermée. Ouvrez-la pour encaisser ce paiement.",
+  "till.offer.below":
+    "Vous n'avez pas ouvert la caisse « {name} ». Choisissez plus bas comment encaisser ce paiement.",
   "till.outside": "Encaisser hors caisse",
   "till.none": "Pas encore de caisse sur ce boîtier",
   "till.none.hint": "Un administrateur l'ajoute sur cette page.",
