@@ -164,7 +164,7 @@ test("the list of people shows the progress of an action, but does not move for 
   const running = { done: 1, total: 2, isPreview: true };
   await page.route("**/api/v1/progress", (route) => route.fulfill({ json: { running } }));
   await page.locator('nav a[href="/admin/accounts"]').first().click();
-  // The page asks again only once it has drawn the first answer.
+  // Wait for the second poll, by when the page has had a second to render the first answer.
   for (const _ of [1, 2]) await page.waitForResponse("**/api/v1/progress");
   assert.equal(await page.getByText(words("acts.progress.preview", running)).count(), 0);
   running.isPreview = false;

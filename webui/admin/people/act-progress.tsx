@@ -9,7 +9,7 @@ const pollMs = 1_000;
 interface Props {
   /** A request is on its way which is no action, such as a preview. */
   readonly isExpected?: boolean;
-  /** Set outside the drawer that asks for previews. There the bar would outlast the drawer, and move the page as it goes. */
+  /** Hides the bar for previews. Above a list it would stay after the preview's drawer closes, then shift the page. */
   readonly withoutPreviews?: boolean;
 }
 
